@@ -6,8 +6,6 @@ type Part = Readonly<Record<PropertyKey, unknown>>;
 /** The reason for a refusal, followed by the path of the part from the inside out. */
 type Loss = [kind: string, ...keys: (string | number)[]];
 
-const { hasOwnProperty: isOwn, toString: tagOf } = Object.prototype;
-
 /**
  * Serialises the value of a message, writing bigints as integers.
  *
@@ -23,17 +21,20 @@ export function formatValue(value: unknown): string {
   throw new TypeError(`JSON cannot store ${keys.reverse().join(".") || "the value"} (${kind}); ${remedy}`);
 }
 
+/** @param key the argument of `toJSON` */
 function findLoss(value: unknown, key: string | number): Loss | undefined {
-  if (typeof value === "number") return Number.isFinite(value) ? undefined : [`${value}`];
-  if (typeof value !== "object" || value === null) return undefined;
-  const { toJSON } = value as Part;
-  if (typeof toJSON !== "function") return findInside(value as Part);
+  if (typeof value !== "object") return typeof value === "number" && !Number.isFinite(value) ? [`${value}`] : undefined;
+  if (value === null) return undefined;
+  return typeof (value as Part)["toJSON"] === "function" ? findInJson(value as Part, key) : findInside(value as Part);
+}
+
+function findInJson(part: Part, key: string | number): Loss | undefined {
   // Formatting a date again would be slow.
-  if (value instanceof Date && !Number.isNaN(value.getTime())) return undefined;
-  const stored: unknown = toJSON.call(value, `${key}`);
+  if (part instanceof Date && !Number.isNaN(part.getTime())) return undefined;
+  const stored = (part as { toJSON(key: string): unknown }).toJSON(`${key}`);
   // Moment, Day.js and Luxon mark an invalid date as Date does.
-  if (stored === null && Number.isNaN(value.valueOf?.())) return ["Invalid Date"];
-  return typeof stored === "object" && stored !== null ? findInside(stored as Part) : findLoss(stored, key);
+  if (stored === null) return Number.isNaN(part.valueOf?.()) ? ["Invalid Date"] : undefined;
+  return typeof stored === "object" ? findInside(stored as Part) : findLoss(stored, key);
 }
 
 function findInside(part: Part): Loss | undefined {
@@ -52,10 +53,11 @@ function findInside(part: Part): Loss | undefined {
   for (const key in part) {
     const field = part[key];
     // Most fields end here, without a call.
-    if (typeof field === "string" || typeof field === "boolean" || field === null || Number.isFinite(field)) continue;
-    if (!isOwn.call(part, key)) continue;
+    if (typeof field === "string" || field === null || (typeof field === "number" && field - field === 0)) continue;
+    // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 removes this form of the check from a for-in loop
+    if (!Object.prototype.hasOwnProperty.call(part, key)) continue;
     // Prisma's queries are plain objects.
-    if (key === "then" && typeof field === "function") return ["Promise"];
+    if (typeof field === "function" && key === "then") return ["Promise"];
     const loss = findLoss(field, key);
     if (loss) return [...loss, key];
   }
@@ -65,10 +67,17 @@ function findInside(part: Part): Loss | undefined {
 /** Names an object whose content is not in its own fields. Uses tags, because `instanceof` fails across realms. */
 function hiddenKind(part: Part): string | undefined {
   if (typeof part["then"] === "function") return "Promise";
-  const tag = tagOf.call(part).slice(8, -1);
-  if (tag === "Object") return undefined;
+  const tag = Object.prototype.toString.call(part).slice(8, -1);
   const keys = Object.keys(part);
+  if (tag === "Object") return keys.length === 0 && hasPrivateState(part) ? part.constructor.name : undefined;
+  // An error may carry its message as a field, as Nest's HttpException does.
   if (tag === "Error") return keys.includes("message") ? undefined : tag;
   const isEmpty = keys.length === 0 && !/^(Number|String|Boolean)$|Array$/.test(tag);
   return isEmpty || tag === "Map" || tag === "Set" ? tag : undefined;
+}
+
+/** Whether an object without fields offers content through its class, which tells it from an empty DTO. */
+function hasPrivateState(part: Part): boolean {
+  const members = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(part) ?? {}));
+  return Symbol.iterator in part || members.some(([name, { get }]) => get && name !== "__proto__");
 }
