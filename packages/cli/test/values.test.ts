@@ -88,15 +88,28 @@ async function publish({ info }: Pick<Schema<unknown>, "info">, ...lines: (strin
 
 const INNER = { type: "record", name: "I", fields: [{ name: "a", type: "int", default: 0, aliases: ["old"] }] };
 
+const NULLABLE = { type: "record", name: "C", fields: [{ name: "email", type: ["null", "string"], default: null }] };
+const OTHER = { type: "record", name: "D", fields: [{ name: "Email", type: "string" }] };
+const jsonOf = (type: unknown): Schema<unknown> => Schema.json({ definition: record(type) });
+
 it.each<[Schema<unknown>, string, string]>([
-  [avro("int"), '{"f":1,"g":2}', 'field "g" is dropped'],
-  [avro(["null", INNER]), '{"f":{"b":1}}', 'field "f.b" is dropped'],
-  [avro([INNER, { type: "map", values: "int" }]), '{"f":{"I":{"b":1}}}', 'field "f.b" is dropped'],
-  [avro({ type: "array", items: INNER }), '{"f":[{"b":1},{"b":2}]}', 'field "f[].b" is dropped'],
-  [avro({ type: "map", values: INNER }), '{"f":{"x":{"b":1},"y":{"b":2}}}', 'field "f[].b" is dropped'],
-  [Schema.keyValue(Schema.string, avro("int")), '{"key":"k","value":{"f":1,"g":2}}', 'field "value.g" is dropped'],
+  [avro(NULLABLE), '{"f":{"Email":"a"}}', 'no field "f.Email": did you mean "email"?'],
+  [jsonOf(NULLABLE), '{"f":{"Email":"a"}}', 'no field "f.Email": did you mean "email"?'],
+  [jsonOf({ type: "array", items: NULLABLE }), '{"f":[{},{"emial":"a"}]}', 'no field "f.1.emial"'],
+  [avro("int"), '{"f":1,"note":2}', 'no field "note"; remove it'],
+  [avro(["null", INNER]), '{"f":{"b":1}}', 'no field "f.b"'],
+  [avro([INNER, { type: "map", values: "int" }]), '{"f":{"I":{"b":1}}}', 'no field "f.b"'],
+  [avro({ type: "array", items: INNER }), '{"f":[{"b":1},{"b":2}]}', 'no field "f[].b"'],
+  [avro({ type: "map", values: INNER }), '{"f":{"x":{"b":1},"y":{"b":2}}}', 'no field "f[].b"'],
+  [Schema.keyValue(Schema.string, avro("int")), '{"key":"k","value":{"f":1,"g":2}}', 'no field "value.g"'],
+  [avro("float"), '{"f":1e39}', 'field "f" is too large for a float'],
+  [Schema.double, "1e400", "the value is too large for a double"],
+])("refuses a line whose content the schema would lose: %#", async (schema, line, problem) => {
+  await expect(publish(schema, line)).rejects.toThrow(problem);
+});
+
+it.each<[Schema<unknown>, string, string]>([
   [avro("float"), '{"f":16777217}', 'field "f" is rounded'],
-  [avro("float"), '{"f":1e39}', 'field "f" is rounded'],
   [Schema.double, "9007199254740993", "the value is rounded"],
   [Schema.timestamp, "2025-03-01T09:30:00.0001Z", "cut to whole milliseconds"],
   [avro("string"), '{"f":"\\ud800"}', "surrogate"],
@@ -107,6 +120,9 @@ it.each<[Schema<unknown>, string, string]>([
 it.each<[Schema<unknown>, string, unknown]>([
   [avro(["null", INNER]), '{"f":{"I":{"a":1}}}', { f: { a: 1 } }],
   [avro(["null", { type: "map", values: "int" }]), '{"f":{"map":1}}', { f: { map: 1 } }],
+  [jsonOf(NULLABLE), '{"f":{"note":"a"}}', { f: { note: "a" } }],
+  [jsonOf(NULLABLE), '{"f":{"Email":"a","email":null}}', { f: { Email: "a", email: null } }],
+  [jsonOf([NULLABLE, OTHER]), '{"f":{"Email":"a"}}', { f: { Email: "a" } }],
   [avro(INNER), '{"f":{"old":1}}', { f: { a: 1 } }],
   [avro(["double", "string"]), '{"f":"NaN"}', { f: "NaN" }],
   [avro("float"), '{"f":0.1}', { f: Math.fround(0.1) }],
@@ -165,10 +181,10 @@ it("keeps the digits of a JSON value on a topic without a schema", async () => {
   expect(value).toEqual(Buffer.from('[0.12345678901234567890,-0,1e400,"é,"]'));
 });
 
-it("warns about what a copy to another schema changes", async () => {
+it("reports what a copy to another schema changes", async () => {
   const printed = (type: string, fields: object) => ({ schema: { type: "AVRO", definition: record(type) }, ...fields });
   const warningsOf = async (type: unknown, line: object) => (await publish(avro(type), line)).warnings.join();
-  expect(await warningsOf("string", printed("bytes", { value: { f: "AA==" } }))).toContain("stored as base64");
+  await expect(warningsOf("string", printed("bytes", { value: { f: "AA==" } }))).rejects.toThrow("stored as base64");
   const minusZero = { value: { f: 0 }, valueBase64: "AAAAAAAAAIA=" };
   expect(await warningsOf(["null", "double"], printed("double", minusZero))).toContain("lacks some detail");
   expect(await warningsOf("double", { valueBase64: "AA==" })).toContain("does not match");

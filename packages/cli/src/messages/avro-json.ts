@@ -1,5 +1,5 @@
 import { branchName, indexOfExactLong, isWrapped } from "@pulsewire/client/internal";
-import { type AvroRecord, type AvroSchema, type AvroUnion, isRecord } from "@pulsewire/protocol/internal";
+import { type AvroRecord, type AvroSchema, type AvroUnion, isRecord, nearestName } from "@pulsewire/protocol/internal";
 import { fromBase64 } from "./base64.ts";
 import {
   dateFromJson,
@@ -18,6 +18,7 @@ type Fields = Readonly<Record<string, unknown>>;
  * that the encoder names the field.
  *
  * @param path has no indexes or map keys, so that one cause gives one warning
+ * @throws TypeError for a field that the schema lacks, or a number that is out of range
  */
 export function avroFromJson(schema: AvroSchema, json: unknown, warn: Warn, path = ""): unknown {
   if (schema.type === "union") return fromUnion(schema, json, warn, path);
@@ -38,11 +39,7 @@ export function avroFromJson(schema: AvroSchema, json: unknown, warn: Warn, path
   if (schema.type === "string") return stringFromJson(json as string, warn, name);
   if (schema.type === "long" && logicalType === "timestamp-millis") return dateFromJson(json, warn, name);
   if (schema.type === "long") return longFromJson(json);
-  if (schema.type === "float") {
-    // The encoder rejects an overflow, which this command reports as a warning.
-    const value = floatFromJson(json, warn, name);
-    return typeof value === "number" && !Number.isFinite(Math.fround(value)) ? Math.fround(value) : value;
-  }
+  if (schema.type === "float") return floatFromJson(json, warn, name);
   if (schema.type === "double") return doubleFromJson(json, warn, name);
   if (isBinary(schema)) return fromBase64(json) ?? json;
   return json;
@@ -73,8 +70,15 @@ function fromRecord({ fields }: AvroRecord, json: Fields, warn: Warn, path: stri
     const field =
       fields.find((each) => each.name === name) ??
       fields.find((each) => each.aliases.includes(name) && !Object.hasOwn(json, each.name));
-    if (field === undefined) warn(`field "${join(path, name)}" is dropped, because the topic's schema lacks it`);
-    else entries.push([field.name, avroFromJson(field.schema, value, warn, join(path, name))]);
+    if (field === undefined) {
+      const nearest = nearestName(
+        name,
+        fields.map((each) => each.name),
+      );
+      const remedy = nearest === undefined ? "; remove it, or add it to the schema" : `: did you mean "${nearest}"?`;
+      throw new TypeError(`the topic's schema has no field "${join(path, name)}"${remedy}`);
+    }
+    entries.push([field.name, avroFromJson(field.schema, value, warn, join(path, name))]);
   }
   return Object.fromEntries(entries);
 }

@@ -49,7 +49,7 @@ export function startsAsPrinted(line: Buffer): boolean {
   return line[0] === 0x7b && domainOf(PRINTED_START.exec(line.toString("latin1", 0, 200))?.[1] ?? "") !== undefined;
 }
 
-/** Turns input into messages for one topic. Its methods throw for invalid input, and warn if they change data. */
+/** Turns input into messages for one topic. Its methods throw for invalid input, and warn if they round data. */
 export class Parser {
   readonly #topicCodec: Codec;
   readonly #warn: Warn;
@@ -143,8 +143,10 @@ export class Parser {
     );
     for (const [path, type] of from ?? []) {
       if ((to?.get(path) ?? type) === type) continue;
-      const change = type === "bytes" ? "its bytes are stored as base64 text" : "its text is read as base64";
-      this.#warn(`field "${path}" has another type in the topic's schema, so ${change}`);
+      const change = type === "bytes" ? "its bytes would be stored as base64" : "its text would be read as base64";
+      throw new TypeError(
+        `field "${path}" has another type in the topic's schema, so ${change}; convert it, and remove "schema"`,
+      );
     }
   }
 
@@ -193,9 +195,8 @@ function mismatchOf(payload: Buffer, codec: Codec, warn = IGNORE): string | unde
   if (info === undefined || !codec.canDecode) return undefined;
   try {
     const value = codec.decode(payload, undefined);
-    // Decoding does not check JSON against its definition, and replaces invalid UTF-8.
+    // Decoding does not check JSON against its definition.
     if (info.type === "JSON") codec.encode(value, { warn });
-    if (info.type === "JSON" || (info.type === "STRING" && String(value).includes("\ufffd"))) utf8(payload);
     return undefined;
   } catch (error) {
     return `not a payload of the topic's ${info.type} schema: ${reasonOf(error)}`;

@@ -14,8 +14,8 @@ export function longFromJson(json: unknown): unknown {
 export function doubleFromJson(json: unknown, warn: Warn, name = "the value"): unknown {
   if (typeof json !== "bigint" && typeof json !== "number") return isNonFinite(json) ? Number(json) : json;
   const number = Number(json);
-  const isExact =
-    Number.isFinite(number) && (typeof json === "number" || BigInt(number) === json || `${number}` === `${json}`);
+  if (!Number.isFinite(number)) throw new TypeError(`${name} is too large for a double`);
+  const isExact = typeof json === "number" || BigInt(number) === json || `${number}` === `${json}`;
   if (!isExact) warn(`${name} is rounded to fit a double`);
   return number;
 }
@@ -23,9 +23,10 @@ export function doubleFromJson(json: unknown, warn: Warn, name = "the value"): u
 export function floatFromJson(json: unknown, warn: Warn, name = "the value"): unknown {
   if (typeof json !== "bigint" && typeof json !== "number") return isNonFinite(json) ? Number(json) : json;
   const number = Number(json);
+  if (!Number.isFinite(Math.fround(number))) throw new TypeError(`${name} is too large for a float`);
   // 0.1 has no exact float either, but comes back with the digits that were given.
   const digits = number.toExponential().replace(/e.*|\D/g, "").length;
-  if (digits === 0 || Number(Math.fround(number).toPrecision(digits)) !== number) {
+  if (Number(Math.fround(number).toPrecision(digits)) !== number) {
     warn(`${name} is rounded to fit a float`);
   }
   return number;

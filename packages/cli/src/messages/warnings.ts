@@ -3,7 +3,7 @@ export type Warn = (cause: string) => void;
 
 export const IGNORE: Warn = () => {};
 
-/** Input can have any number of unknown fields. */
+/** A schema can have any number of fields. */
 const MAX_CAUSES = 50;
 
 /** Passes on each cause only the first time. */

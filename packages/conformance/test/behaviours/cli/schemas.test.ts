@@ -44,8 +44,10 @@ onEachBroker("pulsewire schemas", (behaviour) => {
     const { stdout: input } = await runCli(context, ["schemas", "show", topic]);
     expect(await runCli(context, ["schemas", "create", copy], { input })).toMatchObject({ code: 0 });
     const consumer = await connect().subscribe({ topic: copy, subscription: "s", schema: Schema.autoConsume });
-    const { stderr } = await runCli(context, ["produce", copy, '{"key":"eu","value":{"id":"1","note":"a"}}']);
-    expect(stderr).toMatch(/^warning: value 1: field "value.note" is dropped.*\n$/);
+    const values = ['{"key":"eu","value":{"id":"1"}}', '{"key":"eu","value":{"id":"2","note":"a"}}'];
+    const { code, stderr } = await runCli(context, ["produce", copy, ...values]);
+    expect(code).toBe(2);
+    expect(stderr).toMatch(/value 2: the topic's schema has no field "value.note".*\(1 message stored\)/);
     expect((await consumer.receive()).value?.value).toEqual({ key: "eu", value: { id: "1" } });
   });
 
