@@ -142,7 +142,7 @@ describe("JSON from other versions and tools", () => {
   });
 
   it("checks values against the definition on request", () => {
-    const value = { a: [{ n: "1" }, {}, { n: Number.NaN }] };
+    const value = { a: [{ n: "1" }, {}, { n: null }] };
     const schema = Schema.json<unknown>({ definition, validate: true });
     expect(() => Schema.json<unknown>({ definition }).encode(value)).not.toThrow();
     expect(() => schema.encode({ a: [{ n: 1 }], extra: 1 })).not.toThrow();

@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import type { Message, Schema } from "@pulsewire/client";
 import { MemoryBudget } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
@@ -58,7 +59,10 @@ export class MessageEvents {
     try {
       if (filter !== undefined && !(await this.#wait("filter", filter(message, request)))) return undefined;
       const data = map === undefined ? (defined ?? payloadData(message)) : await this.#map(map, message);
-      return data === undefined || data instanceof Gap ? data : formatEvent({ id, event, data });
+      if (data === undefined || data instanceof Gap) return data;
+      if (isUtf8(data)) return formatEvent({ id, event, data });
+      this.#printInvalid(message, new TypeError('the payload is not valid UTF-8; encode it in "map"'));
+      return new Gap("INVALID_VALUE");
     } finally {
       // A slow callback may have parsed the value again.
       this.#limitValue(message);
@@ -136,7 +140,9 @@ export class MessageEvents {
       this.reportProgress();
       const result = this.#wait("map", map(message, request));
       // An unconditional await would keep the results of all clients on the heap at once.
-      const data = mappedData(result instanceof Promise ? await result : result, message);
+      const data = mappedData(result instanceof Promise ? await result : result, message, (error) =>
+        this.#printInvalid(message, error),
+      );
       account?.close();
       if (data instanceof Buffer) this.hold(data);
       return data;

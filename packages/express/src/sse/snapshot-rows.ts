@@ -13,7 +13,9 @@ import {
 import {
   asBuffer,
   type DefinitionParts,
+  decodeUtf8,
   formatJson,
+  formatValue,
   isContainer,
   isOwnException,
   lacksFields,
@@ -26,8 +28,13 @@ const MAX_ID_LENGTH = 100;
 /** Returns the data that an event would have for a row of a snapshot. @throws if the row is invalid */
 export function textOfRow(row: unknown, definition: DefinitionParts | undefined): string {
   const value = definition === undefined ? row : definedRow(row, definition);
-  if (value instanceof Uint8Array) return Buffer.from(value.buffer, value.byteOffset, value.length).toString();
-  const text = typeof value === "string" ? value : toJsonText(value);
+  if (value instanceof Uint8Array) return decodeUtf8(value, "the row");
+  if (typeof value === "string") return value;
+  // A definition's schema has already decided what a row may hold.
+  const text =
+    definition === undefined && (typeof value === "object" || typeof value === "number")
+      ? formatValue(value)
+      : toJsonText(value);
   if (text === undefined) throw new TypeError(wrongResult("snapshot", "strings or JSON values", value));
   return text;
 }

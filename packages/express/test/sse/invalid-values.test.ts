@@ -148,3 +148,20 @@ it("answers a run of invalid messages with few snapshots, and sends the valid me
   await publish("ada", 21);
   expect(await nextEvents(page, 1)).toEqual(["ada 21"]);
 });
+
+it("sends a gap for a payload that is not UTF-8, and for a result or row that JSON cannot store", async () => {
+  const topic = broker.topic();
+  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger: printedLines().logger });
+  const row = { user: "ada", n: 1 };
+  const app = express()
+    .get("/raw", pulsar.sse.shared({ topic }))
+    .get("/map", pulsar.sse.shared({ topic, map: ({ key }) => (key === "bad" ? { ...row, n: new Set() } : row) }))
+    .get("/rows", pulsar.sse.shared({ topic, snapshot: () => [{ ...row, n: Number.NaN }, row] }));
+  const { url } = await serve(app);
+  const pages = [await EventClient.connect(`${url}/raw`), await EventClient.connect(`${url}/map`)];
+  expect(await nextEvents(await EventClient.connect(`${url}/rows?${SNAPSHOTS}`), 2)).toEqual(["snapshot ada 1", GAP]);
+  const producer = await pulsar.client.createProducer({ topic });
+  await producer.send({ key: "bad", value: Buffer.from('{"user":"zoë","n":1}', "latin1") });
+  await producer.send({ value: Buffer.from(JSON.stringify(row)) });
+  for (const page of pages) expect(await nextEvents(page, 2)).toEqual([GAP, "ada 1"]);
+});

@@ -18,7 +18,7 @@ import {
 } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
-  formatJson,
+  formatValue,
   isDefinition,
   isIssuerOutage,
   partsOf,
@@ -561,6 +561,6 @@ function metadataOf(packet: ReadPacket): Record<string, string> | undefined {
   if (metadata === undefined) return undefined;
   const entries = Object.entries(metadata).filter(([name]) => !isReserved(name));
   return Object.fromEntries(
-    entries.map(([name, value]) => [name, typeof value === "object" ? formatJson(value) : String(value)]),
+    entries.map(([name, value]) => [name, typeof value === "object" ? formatValue(value) : String(value)]),
   );
 }

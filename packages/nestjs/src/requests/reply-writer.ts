@@ -10,6 +10,7 @@ import {
   type RunStatus,
   statusMessage,
 } from "@pulsewire/client/internal";
+import { formatJson } from "@pulsewire/protocol/internal";
 import { messageOf } from "../reason-of.ts";
 
 const LAST_ERROR: Readonly<Record<string, string>> = { [PROPERTIES.end]: "1", [PROPERTIES.error]: "1" };
@@ -168,10 +169,13 @@ export function errorReply(id: string, message: string): ProducerMessage<unknown
   return { value: encodeError({ status: "error", message }).value, properties };
 }
 
-/** Falls back to the error's message if it is not JSON-serializable. */
+/**
+ * Falls back to the error's message if it is not JSON-serializable. A part such as a Map is not refused, because the
+ * caller would lose the other fields too.
+ */
 function encodeError(error: unknown): Payload {
   try {
-    return encodePayload(error);
+    return encodePayload(error, formatJson);
   } catch {
     return encodePayload({ status: "error", message: messageOf(error) });
   }

@@ -1,4 +1,4 @@
-import { formatJson, invalidOption, parseJson } from "@pulsewire/protocol/internal";
+import { decodeJsonText, decodeUtf8, formatValue, invalidOption, parseJson } from "@pulsewire/protocol/internal";
 import type { Schema as SchemaOf } from "@pulsewire/protocol/websocket";
 import { InvalidConfigurationError } from "../errors.ts";
 import type { OptionReader } from "../options/option-reader.ts";
@@ -28,8 +28,7 @@ const bytes: Schema<Uint8Array> = {
   decode: (data) => data,
 };
 
-const encoder = new TextEncoder();
-const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+const encoder = /* @__PURE__ */ new TextEncoder();
 
 const string: Schema<string> = {
   info: undefined,
@@ -37,7 +36,7 @@ const string: Schema<string> = {
     if (typeof value !== "string") throw new TypeError(`expected a string, got ${typeof value}`);
     return encoder.encode(value);
   },
-  decode: (data) => decoder.decode(data),
+  decode: (data) => decodeUtf8(data),
 };
 
 function json<T>(options?: unknown): Schema<T> {
@@ -47,8 +46,8 @@ function json<T>(options?: unknown): Schema<T> {
   }
   return {
     info: undefined,
-    encode: (value) => string.encode(formatJson(value)),
-    decode: (data) => parseJson(string.decode(data)) as T,
+    encode: (value) => encoder.encode(formatValue(value)),
+    decode: (data) => parseJson(decodeJsonText(data)) as T,
   };
 }
 
@@ -57,7 +56,8 @@ export const Schema: BuiltInSchemas = { bytes, string, json };
 
 export function readSchema<T>(options: OptionReader): Schema<T> {
   const expected = "a Schema that does not use the message key, such as Schema.json()";
-  return options.value("schema", Schema.bytes as Schema<never> as Schema<T>, isSchema<T>, expected);
+  // Naming `Schema` here would keep the JSON schema in the bundle of a page that does not use it.
+  return options.value("schema", bytes as Schema<never> as Schema<T>, isSchema<T>, expected);
 }
 
 function isSchema<T>(value: unknown): value is Schema<T> {

@@ -1,6 +1,5 @@
-import { formatJson, parseJson } from "@pulsewire/protocol/internal";
+import { decodeJsonText, formatValue, parseJson } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
-import { Schema } from "../../schema/schema.ts";
 import { PROPERTIES } from "./properties.ts";
 import { readProperty } from "./read-property.ts";
 
@@ -10,12 +9,12 @@ export interface Payload {
   readonly properties: Readonly<Record<string, string>>;
 }
 
-/** Passes bytes and null through, and encodes the rest as JSON. @throws TypeError for a circular structure */
-export function encodePayload(data: unknown): Payload {
+/** Passes bytes and null through, and encodes the rest as JSON. @throws TypeError if JSON cannot store the data */
+export function encodePayload(data: unknown, format: typeof formatValue = formatValue): Payload {
   if (data === undefined) return { value: new Uint8Array(), properties: { [PROPERTIES.content]: "none" } };
   if (data === null) return { value: null, properties: {} };
   if (data instanceof Uint8Array) return { value: data, properties: { [PROPERTIES.content]: "bytes" } };
-  return { value: Buffer.from(formatJson(data), "utf8"), properties: {} };
+  return { value: Buffer.from(format(data), "utf8"), properties: {} };
 }
 
 /** @throws SyntaxError if the payload is invalid JSON */
@@ -23,7 +22,7 @@ export function decodePayload(message: Message<unknown>): unknown {
   const content = readProperty(message, PROPERTIES.content);
   if (content === "none") return undefined;
   if (message.isNull) return null;
-  return content === "bytes" ? message.data : parseJson(Schema.string.decode(message.data));
+  return content === "bytes" ? message.data : parseJson(decodeJsonText(message.data));
 }
 
 /** Copies bytes that are sent later, since their owner may reuse them. Returns any other value unchanged. */

@@ -1,5 +1,5 @@
 import type { SchemaDecoder, SchemaInfo, SchemaType } from "@pulsewire/protocol";
-import { parseJson, parseLenientJson, unpackKeyValueSchema } from "@pulsewire/protocol/internal";
+import { decodeJsonText, parseJson, parseLenientJson, unpackKeyValueSchema } from "@pulsewire/protocol/internal";
 import { NotSupportedError } from "../../errors.ts";
 import { avroDecoder } from "../avro/avro-schema.ts";
 import { keyValueDecoder } from "../key-value-schema.ts";
@@ -37,7 +37,7 @@ const SIMPLE: { readonly [T in SchemaType]?: SchemaDecoder<unknown> } = {
 const DEFINED: { readonly [T in SchemaType]?: (info: SchemaInfo) => Promise<DynamicDecoder> } = {
   AVRO: async (info) => ({ decoder: await avroDecoder(info), fields: fieldsOf(info) }),
   JSON: async (info) => ({
-    decoder: { decode: (data) => parseJson(textOf(data), "unsafe") },
+    decoder: { decode: (data) => parseJson(decodeJsonText(data), "unsafe") },
     fields: fieldsOf(info),
   }),
   STRING: async (info) => ({ decoder: stringDecoder(info), fields: [] }),

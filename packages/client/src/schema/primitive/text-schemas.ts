@@ -1,5 +1,5 @@
 import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
-import { checkDecodedSize } from "@pulsewire/protocol/internal";
+import { checkDecodedSize, decodeUtf8 } from "@pulsewire/protocol/internal";
 import type { Schema } from "../schema.ts";
 import { primitiveInfo, shown } from "./primitive-schema.ts";
 
@@ -21,7 +21,7 @@ export const string: Schema<string> = {
     if (typeof value !== "string") throw new TypeError(`expected a string, got ${shown(value)}`);
     return Buffer.from(value, "utf8");
   },
-  decode: textOf,
+  decode: (data) => decodeUtf8(data),
 };
 
 /** Returns a decoder for the character set that Java's `new StringSchema(charset)` registers. */
@@ -30,7 +30,7 @@ export function stringDecoder({ properties }: SchemaInfo): SchemaDecoder<string>
   if (charset === "UTF-8") return string;
   try {
     // Java writes UTF-16 as big-endian, but TextDecoder assumes little-endian.
-    const decoder = new TextDecoder(charset === "UTF-16" ? "UTF-16BE" : charset);
+    const decoder = new TextDecoder(charset === "UTF-16" ? "UTF-16BE" : charset, { fatal: true });
     return {
       decode: (data) => {
         checkDecodedSize("the string", 2 * data.length);
