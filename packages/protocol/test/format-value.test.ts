@@ -16,7 +16,7 @@ class Page {
   }
 }
 
-const withThen = (then: unknown): object => ({ then });
+const withField = (name: string, value: unknown): object => ({ [name]: value });
 
 it.each<[string, unknown]>([
   ["Map", new Map([["tea", 2]])],
@@ -30,7 +30,7 @@ it.each<[string, unknown]>([
   ["DOMException", new DOMException("no tea")],
   ["Promise", Promise.resolve(1)],
   ["Promise", runInNewContext("Promise.resolve(1)")],
-  ["Promise", withThen(() => {})],
+  ["Promise", withField("then", () => {})],
   ["RegExp", /tea/],
   ["ArrayBuffer", new ArrayBuffer(1)],
   ["Headers", new Headers({ a: "b" })],
@@ -65,7 +65,7 @@ it("suggests await for a promise", () => {
 it.each<unknown>([
   {},
   [[], null, undefined, -0, "null", "{}"],
-  { absent: undefined, method() {}, constructor: "a field", ...withThen("later") },
+  { absent: undefined, method() {}, constructor: "a field", ...withField("then", "later") },
   Object.create(null),
   Object.create({ inherited: new Map() }),
   runInNewContext("({ empty: {}, list: [], at: new Date(0) })"),

@@ -79,5 +79,5 @@ function hiddenKind(part: Part): string | undefined {
 /** Whether an object without fields offers content through its class, which tells it from an empty DTO. */
 function hasPrivateState(part: Part): boolean {
   const members = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(part) ?? {}));
-  return Symbol.iterator in part || members.some(([name, { get }]) => get && name !== "__proto__");
+  return Symbol.iterator in part || members.some(([name, member]) => "get" in member && name !== "__proto__");
 }
