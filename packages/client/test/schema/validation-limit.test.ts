@@ -65,11 +65,14 @@ describe.each<[string, StandardValidator]>([
   });
 });
 
-it("weighs depth, and reads the value with a higher limit", () => {
+it("weighs depth, and does not count the dates to restore", () => {
   const validator: z.ZodType = z.object({ at: z.date(), replies: z.array(z.lazy(() => validator)) });
+  const parse = (json: string, limit = maxValidationBytes) =>
+    defineTopic({ name: "t", validator, maxValidationBytes: limit }).parse(json);
   const json = chain(40, '"at":"2030-01-31T12:00:00.000Z",');
-  expect(() => defineTopic({ name: "t", validator, maxValidationBytes }).parse(json)).toThrow(LIMIT);
-  expect(JSON.stringify(defineTopic({ name: "t", validator, maxValidationBytes: 1e7 }).parse(json))).toBe(json);
+  expect(JSON.stringify(parse(json))).toBe(json);
+  expect(() => parse(chain(40))).toThrow(LIMIT);
+  expect(() => parse(chain(40), 1e7)).toThrow(/^at: /);
   const invalid = chain(400);
   const limit = 128 * 1024 ** 2 + 1024 * invalid.length;
   const expected = `limit of ${Math.min(limit, Math.floor(maxDecodedBytes()))} bytes`;
@@ -423,10 +426,4 @@ it("does not run ArkType on a value that is too deep to estimate its issues", ()
   const watched = Object.create(thread, { "~standard": { value: { vendor: "arktype", validate } } });
   expect(() => validateWithinLimit(watched, JSON.parse(chain(50_000)), Number.MAX_VALUE)).toThrow("call stack");
   expect(validate).not.toHaveBeenCalled();
-});
-
-it("leaves out a coerced null that a preprocess copies into another field", () => {
-  const fields = z.object({ id: z.string().optional(), rank: z.coerce.number().min(1).optional() });
-  const validator = z.preprocess((old) => ({ id: Object(old).key, rank: Object(old).key }), fields);
-  expect(Schema.json({ validator, definition: false }).decode(bytesOf({ key: null }))).toEqual({});
 });

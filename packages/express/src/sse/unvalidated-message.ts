@@ -1,5 +1,12 @@
 import type { Message } from "@pulsewire/client";
-import { type DefinitionParts, fillMissing, jsonFor, parseJson, restoreScalars } from "@pulsewire/protocol/internal";
+import {
+  type DefinitionParts,
+  decodeJsonText,
+  fillMissing,
+  jsonFor,
+  parseJson,
+  restoreScalars,
+} from "@pulsewire/protocol/internal";
 import { payloadData } from "./event-data.ts";
 import { Gap } from "./gaps.ts";
 
@@ -18,7 +25,7 @@ export function unvalidated(message: Message<unknown>, definition: DefinitionPar
 function storedValue(message: Message<unknown>, { validator, whenMissing }: DefinitionParts): unknown {
   const data = payloadData(message);
   if (data instanceof Gap) throw new RangeError(data.detail);
-  const json = data.toString();
+  const json = decodeJsonText(data);
   const value = fillMissing(parseJson(validator ? jsonFor(validator, json) : json, "unsafe"), whenMissing);
   return validator ? restoreScalars({ validator }, value) : value;
 }

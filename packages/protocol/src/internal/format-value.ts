@@ -14,8 +14,14 @@ type Loss = [kind: string, ...keys: (string | number)[]];
 export function formatValue(value: unknown): string {
   // Serialising comes first, because it rejects cycles.
   const json = formatJson(value);
+  checkContent(value);
+  return json;
+}
+
+/** Throws like {@link formatValue}, for a value that is already serialised. */
+export function checkContent(value: unknown): void {
   const loss = findLoss(value, "");
-  if (loss === undefined) return json;
+  if (loss === undefined) return;
   const [kind, ...keys] = loss;
   const remedy = kind === "Promise" ? "await it" : "convert it to plain data";
   throw new TypeError(`JSON cannot store ${keys.reverse().join(".") || "the value"} (${kind}); ${remedy}`);

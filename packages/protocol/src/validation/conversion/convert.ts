@@ -47,7 +47,10 @@ export function convert(place: Place, value: unknown, walk: Walk): unknown {
   if (hasFallback) walk.fallbacks++;
   if (value === null) return nullRuleOf(place) === "coerced" ? new CoercedNull() : value;
   if (!isContainer(value)) {
-    const other = typeof value === place.plainType ? value : otherForm(value, place.wants);
+    const other =
+      typeof value === place.plainType || (typeof value === "bigint" && !(walk.needs & LONGS))
+        ? value
+        : otherForm(value, place.wants);
     if (other === value || !mayAccept(place, value)) return other;
     return choose(place, value, [{ value: other, cost: 1 }], walk, hasFallback).value;
   }

@@ -18,7 +18,6 @@ export function nullRuleOf(place: Place): NullRule {
 
 function askAboutNull(place: Place): NullRule {
   const ofNull = outputFor(place, null);
-  if (!ofNull) return "rejected";
   let isConverted = false;
   // Converts as null does. So only a coercion gives it null's output, and a test such as `value ?? 0` does not.
   const toPrimitive = (): null => {
@@ -26,6 +25,7 @@ function askAboutNull(place: Place): NullRule {
     return null;
   };
   const ofProbe = outputFor(place, { [Symbol.toPrimitive]: toPrimitive });
+  if (!ofNull) return isConverted ? "coerced" : "rejected";
   const isCoerced =
     ofNull === "[false]" ? ofProbe === "[true]" : isConverted && ofProbe === ofNull && outputFor(place) !== ofNull;
   return isCoerced ? "coerced" : "kept";
