@@ -277,7 +277,7 @@ export function createPulsar(options: ExpressPulsarOptions): ExpressPulsar {
     middleware: withoutOptions("middleware()", () =>
       createMiddleware({ client, availability, producers, pending, log }),
     ),
-    publish: (given) => createPublishRoute(given, { producers, lifecycle, logger, callbacks, pending, checks }),
+    publish: (given) => createPublishRoute(given, { producers, lifecycle, callbacks, pending, checks }),
     sse: Object.assign((given: SseOptions<RouteTopic, never>) => createSseRoute(resolveSseOptions(given), sse), {
       shared: (given: SharedSseOptions<RouteTopic, never>) => createSseRoute(resolveSharedSseOptions(given), sse),
     }),

@@ -12,6 +12,7 @@ import {
   Module,
   Param,
   Post,
+  RawBody,
   Res,
   UnprocessableEntityException,
   UseFilters,
@@ -54,6 +55,7 @@ const logger = { log: () => {}, warn: record("WARN"), error: record("ERROR") };
 
 const validator = z.object({ id: z.coerce.bigint(), at: z.date(), note: z.string().default("none") });
 const orders = defineTopic({ name: "orders", validator });
+const preferences = defineTopic({ name: "preferences", validator: z.object({ mail: z.string().default("weekly") }) });
 const purge = defineRequest({
   name: "purge",
   validator: z.object({ dryRun: z.boolean() }).default({ dryRun: false }),
@@ -125,6 +127,16 @@ describe.for([
     @Post("orders")
     order(@Body(new PulsarBodyPipe(orders)) { id, at, note }: z.output<typeof validator>) {
       return [typeof id, String(id), at.getTime(), note];
+    }
+
+    @Post("raw")
+    raw(@RawBody(new PulsarBodyPipe(orders)) { id, note }: z.output<typeof validator>) {
+      return [String(id), note];
+    }
+
+    @Post("preferences")
+    save(@Body(new PulsarBodyPipe(preferences)) input: unknown) {
+      return input;
     }
 
     @Post("purge")
@@ -218,7 +230,7 @@ describe.for([
         consumer.apply(() => Promise.reject(ERRORS["timeout"])).forRoutes("middleware");
       }
     }
-    app = await NestFactory.create(AppModule, new Adapter(), { logger });
+    app = await NestFactory.create(AppModule, new Adapter(), { logger, rawBody: true });
     app.useGlobalFilters(new PulsarExceptionFilter());
     app.connectMicroservice(PulsarModule.microservice(), { inheritAppConfig: true });
     await app.startAllMicroservices();
@@ -227,9 +239,9 @@ describe.for([
     return () => app.close();
   });
 
-  async function call(path: string, body?: string, method = "POST") {
+  async function call(path: string, body?: string | Buffer, method = "POST", type = "application/json") {
     logged.length = 0;
-    const content = body === undefined ? {} : { body, headers: { "content-type": "application/json" } };
+    const content = body === undefined ? {} : { body, headers: { "content-type": type } };
     const response = await fetch(`${url}/${path}`, { method, ...content });
     const text = await response.text();
     expect(text).not.toContain(SECRET);
@@ -251,6 +263,9 @@ describe.for([
     ["a 64-bit string", "orders", `{"id":"9007199254740993",${at}}`, 201, ["bigint", "9007199254740993", 1000, "none"]],
     ["invalid fields", "orders", '{"id":7,"at":"soon","note":5}', 422, mismatch("/at", "/note")],
     ["a rounded integer", "orders", `{"id":9007199254740993,${at}}`, 422, mismatch("/id")],
+    ["U+FFFD", "orders", `{"id":7,${at},"note":"\uFFFD"}`, 422, mismatch("/note")],
+    ["both in a raw body", "raw", `{"id":9007199254740993,${at},"note":"\uFFFD"}`, 201, ["9007199254740993", "\uFFFD"]],
+    ["only unknown fields", "preferences", '{"{\\"a\\":1}":2,"other":""}', 201, { mail: "weekly" }],
     ["a request's input", "purge", '{"dryRun":true}', 201, { dryRun: true }],
     ["no body", "orders", undefined, 400, expect.objectContaining({ code: "BODY_MISSING" })],
     ["no body, despite a default", "purge", undefined, 400, expect.objectContaining({ code: "BODY_MISSING" })],
@@ -267,6 +282,24 @@ describe.for([
     expect([answer.status, answer.body]).toEqual([status, body]);
     expect(JSON.stringify(answer.body)).not.toMatch(/lossless|express/iu);
     expect(logged).toEqual([]);
+  });
+
+  it.for([
+    ['{"mail":"never"}', 415, { code: "JSON_SENT_AS_FORM" }],
+    ['{"mail":"a=b&c","tags":[1]}', 415, { code: "JSON_SENT_AS_FORM" }],
+    ['{"tags":["a"],"mail":"never"}', 415, { code: "JSON_SENT_AS_FORM" }],
+    ["mail=never", 201, { mail: "never" }],
+    ["submit=Save", 201, { mail: "weekly" }],
+  ] as const)("the pipe answers %s as a form", async ([given, status, body]) => {
+    expect(await call("preferences", given, "POST", "application/x-www-form-urlencoded")).toMatchObject({
+      status,
+      body,
+    });
+  });
+
+  it.for(["orders", "raw"])("the pipe refuses Latin-1 in %s", async (path) => {
+    const { status } = await call(path, Buffer.from(`{"id":7,${at},"note":"Zoë"}`, "latin1"));
+    expect([400, 422]).toContain(status);
   });
 
   it("the pipe logs a validator's own exception, and hides it from the caller", async () => {

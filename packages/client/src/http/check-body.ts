@@ -1,12 +1,11 @@
 // Checks an HTTP body against a definition, for Express's routes and the NestJS pipe.
 
-import { type DefinitionParts, InvalidValueError } from "@pulsewire/protocol/internal";
+import type { DefinitionParts } from "@pulsewire/protocol/internal";
 import type { EncodedValue } from "../hidden-options/sending.ts";
 import { isJsonSchema } from "../schema/is-schema.ts";
 import { encodePublisherInput } from "../schema/publishing/encode-input.ts";
 import type { Schema } from "../schema/schema.ts";
-import { findLeaf } from "../util/find-leaf.ts";
-import { invalidJson, nestedTooDeeply, schemaMismatch } from "./body-problems.ts";
+import { invalidJson, schemaMismatch } from "./body-problems.ts";
 import type { Problem } from "./problem.ts";
 
 export interface AcceptedBody {
@@ -47,31 +46,4 @@ export function encodeBody(value: unknown, schema: Schema<unknown>): AcceptedBod
   } catch (cause) {
     return { problem: schemaMismatch(cause) };
   }
-}
-
-/**
- * Returns a 422 if the value holds an integer from the body that `JSON.parse()` may have rounded.
- *
- * @param value the body, or what the application has made of it
- * @param remedy ends the message
- */
-export function roundingProblemOf(body: unknown, value: unknown, remedy = ""): Problem | undefined {
-  const rounded = new Set<unknown>();
-  let path: ReturnType<typeof findLeaf>;
-  try {
-    findLeaf(body, (leaf) => {
-      // From 1e21 on, JSON has an exponent, which is never read as a bigint.
-      if (typeof leaf === "number" && Math.abs(leaf) > Number.MAX_SAFE_INTEGER && Math.abs(leaf) < 1e21) {
-        rounded.add(leaf).add(BigInt(leaf));
-      }
-      return false;
-    });
-    if (rounded.size > 0) path = findLeaf(value, (leaf) => rounded.has(leaf));
-  } catch (cause) {
-    if (cause instanceof RangeError) return nestedTooDeeply(cause);
-    throw cause;
-  }
-  if (path === undefined) return undefined;
-  const message = `an integer beyond 2^53 may have been rounded${remedy}`;
-  return schemaMismatch(new InvalidValueError(message, [{ message, path }]));
 }

@@ -2,7 +2,7 @@ type Path = readonly (string | number)[];
 
 /**
  * Returns the path of the first part of a value that passes `test`. It searches arrays, and objects that JSON writes
- * field by field.
+ * field by field. The name of a field counts as a part too.
  *
  * @throws RangeError if the value is nested too deeply
  */
@@ -16,6 +16,7 @@ export function findLeaf(
   if (seen.has(value)) return undefined;
   seen.add(value);
   for (const key of Array.isArray(value) ? value.keys() : Object.keys(value)) {
+    if (typeof key === "string" && test(key)) return [key];
     const path = findLeaf(Reflect.get(value, key), test, seen);
     if (path !== undefined) return [key, ...path];
   }

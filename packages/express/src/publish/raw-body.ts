@@ -1,7 +1,9 @@
 import { isAscii, isUtf8 } from "node:buffer";
+import { jsonAsFormProblemOf } from "@pulsewire/client/internal";
 import type { Request } from "express";
 import { declaresJson, otherCharset } from "../http/charset.ts";
 import { requireUtf8 } from "../http/json-body.ts";
+import { toHttpProblem } from "../http/problem-of.ts";
 import { declaredLength, isUnparsed, parsedBody } from "./request-body.ts";
 
 const REMEDY =
@@ -25,11 +27,15 @@ export function knownBytes(request: Request): Buffer | undefined {
   return kept instanceof Uint8Array ? Buffer.from(kept.buffer, kept.byteOffset, kept.length) : recovered.get(request);
 }
 
-/** @throws HttpProblem if a parser has read a body that is declared as JSON, and {@link requireUtf8} refuses it */
+/** @throws HttpProblem if a parser has read JSON as a form, or has read JSON that {@link requireUtf8} refuses */
 export function checkJsonBody(request: Request): void {
-  if (!declaresJson(request)) return;
-  const body = knownBytes(request) ?? texts.get(request);
-  if (body !== undefined || !isUnparsed(request)) requireUtf8(request, body ?? request.body);
+  if (declaresJson(request)) {
+    const body = knownBytes(request) ?? texts.get(request);
+    if (body !== undefined || !isUnparsed(request)) requireUtf8(request, body ?? request.body);
+    return;
+  }
+  const problem = jsonAsFormProblemOf(request.body);
+  if (problem !== undefined) throw toHttpProblem(problem);
 }
 
 /**

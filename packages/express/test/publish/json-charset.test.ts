@@ -58,7 +58,7 @@ describe.each(EXPRESS_VERSIONS)("Express $version", ({ framework }) => {
 
   // express.json() itself refuses Latin-1. It and express.text() replace invalid bytes before a route can see them.
   const byJson = { "ASCII as Latin-1": 415 };
-  const replaced = { "Latin-1 without a charset": '{"name":"Zo\uFFFD"}' };
+  const replaced = { "Latin-1 without a charset": 422 };
 
   it.each<[string, RequestHandler[], Route, Record<string, string | number>?, boolean?]>([
     ["a definition", [raw], { topic: people }],

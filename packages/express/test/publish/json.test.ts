@@ -1,6 +1,5 @@
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
-import { silentLogger } from "@pulsewire/protocol/internal";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { losslessJson } from "../../src/index.ts";
 import { EXPRESS_VERSIONS, post, pulsarFor, read, serve } from "../serve.ts";
 import { EventClient } from "../sse/event-client.ts";
@@ -11,36 +10,25 @@ const LONG = '{"id":1798156800123456789,"round":10000000000000000,"n":1}';
 describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
   async function serveJson() {
     const topic = broker.topic();
-    const warn = vi.fn<(message: string) => void>();
-    const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger: { ...silentLogger, warn } });
+    const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const raw = framework.raw({ type: "json" });
     const verify = (_: unknown, bytes: Buffer): boolean => bytes.includes(LONG);
     const app = framework();
     app.post("/", raw, losslessJson(), pulsar.publish({ topic, verify, key: ({ body }) => typeof body.id }));
-    app.post("/plain", framework.json(), pulsar.publish({ topic }));
     app.post("/raw", raw, pulsar.publish({ topic, body: "raw" }));
     app.get("/", pulsar.sse({ topic, from: "earliest" }));
     app.get("/mapped", pulsar.sse({ topic, from: "earliest", map: () => [2n ** 63n - 1n] }));
-    return { topic, warn, ...(await serve(app)) };
+    return { topic, ...(await serve(app)) };
   }
 
   it("keeps large integers, skips a byte order mark and locates syntax errors", async () => {
-    const { topic, url, warn } = await serveJson();
+    const { topic, url } = await serveJson();
     expect((await post(url, `\uFEFF${LONG}`)).status).toBe(202);
     expect(await broker.topics.get(topic).messages()).toMatchObject([{ text: LONG, key: "bigint" }]);
-    expect(warn).not.toHaveBeenCalled();
     const detail: unknown = expect.stringContaining("line 2, column 6");
     expect(await read(await post(url, '{\n"a": x}'))).toMatchObject({ status: 400, body: { detail } });
     expect(await read(await post(url, ""))).toMatchObject({ status: 400, body: { code: "BODY_MISSING" } });
     expect((await post(url, "{}", { "Content-Type": "text/plain" })).status).toBe(415);
-  });
-
-  it("warns once when express.json() may have rounded an integer", async () => {
-    const { url, warn } = await serveJson();
-    expect((await post(`${url}/plain`, '\uFEFF{"n":9007199254740991,"mass":5e24}')).status).toBe(202);
-    expect(warn).not.toHaveBeenCalled();
-    for (const body of [`[${LONG}]`, LONG]) await post(`${url}/plain`, body);
-    expect(warn.mock.calls.map(([message]) => message)).toEqual([expect.stringContaining("losslessJson()")]);
   });
 
   it("streams bigints, and payloads without their byte order mark", async () => {

@@ -1,5 +1,10 @@
-import { BadRequestException, type PipeTransform, UnprocessableEntityException } from "@nestjs/common";
-import { bodyOfProblem, checkBody, type Problem, roundingProblemOf } from "@pulsewire/client/internal";
+import {
+  BadRequestException,
+  type PipeTransform,
+  UnprocessableEntityException,
+  UnsupportedMediaTypeException,
+} from "@nestjs/common";
+import { bodyOfProblem, checkBody, damageCheckOf, jsonAsFormProblemOf, type Problem } from "@pulsewire/client/internal";
 import { type DefinitionParts, formatProblem, invalidOption, partsOf } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import { httpLog } from "./http-log.ts";
@@ -11,12 +16,20 @@ const NO_BODY: Problem = {
   detail: "The request has no body, or no parser accepts its Content-Type.",
 };
 
+const remedy = "to accept it, the server needs @RawBody() in place of @Body()";
+
+const EXCEPTIONS: Readonly<Record<number, typeof BadRequestException>> = {
+  400: BadRequestException,
+  415: UnsupportedMediaTypeException,
+};
+
 /**
  * Validates an HTTP body against a topic or request definition, as in `@Body(new PulsarBodyPipe(orders))`. It returns the
  * validator's output, with the dates and bigints that came as JSON.
  *
- * An invalid body gets a 422 with `errors: [{ pointer, message }]`. So does an integer beyond 2^53, which the JSON parser
- * may have rounded. A missing body gets a 400.
+ * An invalid body gets a 422 with `errors: [{ pointer, message }]`. So does an integer beyond 2^53 or a U+FFFD, which
+ * the JSON parser may have changed. To accept those, pass the pipe to `@RawBody()`. A missing body gets a 400, and JSON
+ * that is labelled as a form a 415.
  *
  * `publishTo()` and `requestFrom()` validate the result again, so the validator must accept its own output.
  */
@@ -36,8 +49,9 @@ export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, P
   }
 
   async transform(body: unknown): Promise<Value> {
-    // The validator's default must not replace a body that no parser has read.
-    const problem = body === undefined ? NO_BODY : roundingProblemOf(body, body);
+    // The validator's defaults must not replace a body that no parser has read, or that the wrong one has.
+    const problem =
+      body === undefined ? NO_BODY : (jsonAsFormProblemOf(body) ?? damageCheckOf({ body, remedy })?.(body));
     if (problem !== undefined) throw exceptionOf(problem);
     await this.#parts.schema.load?.();
     const result = checkBody(this.#parts, body);
@@ -51,7 +65,7 @@ export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, P
 }
 
 function exceptionOf(problem: Problem): Error {
-  const Exception = problem.status === 400 ? BadRequestException : UnprocessableEntityException;
+  const Exception = EXCEPTIONS[problem.status] ?? UnprocessableEntityException;
   const exception = new Exception(bodyOfProblem(problem), { cause: problem.cause });
   // An application's own filter may show the message, which would otherwise be the class's name.
   exception.message = problem.detail;

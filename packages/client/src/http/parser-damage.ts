@@ -1,0 +1,110 @@
+// Finds what a body parser may have changed before Pulsewire saw the body, for Express's routes and the NestJS pipe.
+import { InvalidValueError, isRecord } from "@pulsewire/protocol/internal";
+import { findLeaf } from "../util/find-leaf.ts";
+import { nestedTooDeeply, schemaMismatch } from "./body-problems.ts";
+import type { Problem } from "./problem.ts";
+
+/** Decoders write this character in place of invalid bytes. */
+const REPLACEMENT = "\uFFFD";
+const GARBLED = "U+FFFD may have replaced bytes that are not UTF-8";
+const ROUNDED = "an integer beyond 2^53 may have been rounded";
+const LONG_DIGITS = /\d{16,}/g;
+const JSON_START = /^\s*[[{]/;
+const OBJECT_START = /^[\s[]*\{\s*"/;
+
+/** Returns a 422 if a part of a message, such as its value or its key, holds something that the parser may have changed. */
+export type DamageCheck = (part: unknown) => Problem | undefined;
+
+export interface ParsedBody {
+  readonly body: unknown;
+  /** The body as bytes or as a string, if the parser has kept it. */
+  readonly raw?: unknown;
+  /** Set if the parser keeps the digits of large integers. */
+  readonly isLossless?: boolean;
+  /** Set if the body's bytes are known to be UTF-8. */
+  readonly isUtf8?: boolean;
+  /** Says how the server can accept such a body. */
+  readonly remedy: string;
+}
+
+/**
+ * Returns undefined for a body without an integer beyond 2^53 or a U+FFFD. Otherwise only the parts that use them are
+ * refused, because an application may publish the other fields, or the raw body.
+ */
+export function damageCheckOf(parsed: ParsedBody): DamageCheck | undefined {
+  const { body, isLossless, isUtf8, remedy } = parsed;
+  const isDoubtful = (leaf: unknown): boolean => (!isLossless && mayBeRounded(leaf)) || (!isUtf8 && isGarbled(leaf));
+  try {
+    if (findLeaf(body, isDoubtful) === undefined) return undefined;
+  } catch (cause) {
+    if (cause instanceof RangeError) return () => nestedTooDeeply(cause);
+    throw cause;
+  }
+  const problemAt = (test: (leaf: unknown) => boolean, doubt: string): Problem | undefined => {
+    const path = findLeaf(body, test);
+    const message = `${doubt}; ${remedy}`;
+    return path && schemaMismatch(new InvalidValueError(message, [{ message, path }]));
+  };
+  return (part) => {
+    const rounded = isLossless ? undefined : roundedIn(part, parsed);
+    if (rounded !== undefined) return problemAt((leaf) => leaf === rounded, ROUNDED);
+    return isUtf8 || findLeaf(part, isGarbled) === undefined ? undefined : problemAt(isGarbled, GARBLED);
+  };
+}
+
+/** From 1e21 on, JSON has an exponent, which is never read as a bigint. */
+function mayBeRounded(leaf: unknown): leaf is number {
+  return typeof leaf === "number" && Math.abs(leaf) > Number.MAX_SAFE_INTEGER && Math.abs(leaf) < 1e21;
+}
+
+function isGarbled(leaf: unknown): boolean {
+  return typeof leaf === "string" && leaf.includes(REPLACEMENT);
+}
+
+/** Returns a large integer of the body that the part holds as a number, as a bigint, or in a string or bytes. */
+function roundedIn(part: unknown, { body, raw }: ParsedBody): number | undefined {
+  const forms = new Map<unknown, number>();
+  const exact: string[][] = [];
+  findLeaf([body, raw], (leaf) => {
+    exact.push(digitsIn(leaf));
+    if (!mayBeRounded(leaf)) return false;
+    const size = Math.abs(leaf);
+    for (const form of [leaf, BigInt(leaf), `${size}`, `${BigInt(size)}`]) forms.set(form, leaf);
+    return false;
+  });
+  // Some APIs repeat an id as a string, which no parser changes.
+  for (const digits of exact.flat()) forms.delete(digits);
+  let found: number | undefined;
+  findLeaf(part, (leaf) => {
+    found = forms.get([leaf, ...digitsIn(leaf)].find((form) => forms.has(form)));
+    return found !== undefined;
+  });
+  return found;
+}
+
+function digitsIn(leaf: unknown): string[] {
+  const text = leaf instanceof Uint8Array ? Buffer.from(leaf).toString("latin1") : leaf;
+  return (typeof text === "string" && text.match(LONG_DIGITS)) || [];
+}
+
+/**
+ * Returns a 415 if a form parser has read JSON, as `curl -d` labels it. The JSON then becomes a field's name: either whole
+ * and without a value, or cut at a character such as `=`.
+ */
+export function jsonAsFormProblemOf(body: unknown): Problem | undefined {
+  if (!isRecord(body) || body instanceof Uint8Array) return undefined;
+  const isMisread = (name: string): boolean =>
+    JSON_START.test(name) && (isJson(name) ? body[name] === "" : OBJECT_START.test(name));
+  if (!Object.keys(body).some(isMisread)) return undefined;
+  const detail = "The body is JSON, but its Content-Type is that of a form. Send Content-Type: application/json.";
+  return { status: 415, code: "JSON_SENT_AS_FORM", detail };
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
