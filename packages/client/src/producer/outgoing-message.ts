@@ -1,6 +1,6 @@
 import type { Int64, KeyValue, KeyValueBytes, MessageId, Schema, SchemaInfo } from "@pulsewire/protocol";
 import { toInt64 } from "@pulsewire/protocol";
-import { type Clock, reasonOf } from "@pulsewire/protocol/internal";
+import { type Clock, formatValue, reasonOf } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidMessageError, PulsarError, SchemaSerializationError } from "../errors.ts";
 import { ENCODED, type EncodedValue, type HiddenMessageFields } from "../hidden-options/sending.ts";
@@ -50,6 +50,28 @@ export function withoutEncoded<T>(message: EncodedMessage<T>): ProducerMessage<T
   if (message?.[ENCODED] === undefined) return message;
   const { [ENCODED]: _, ...rest } = message;
   return rest;
+}
+
+/**
+ * Gives an intercepted message the encoded value of the original, if the value is the same. That value is a validator's
+ * output, which the validator may refuse as its input.
+ */
+export function withEncodedOf<T>(original: EncodedMessage<T>, intercepted: ProducerMessage<T>): EncodedMessage<T> {
+  const encoded = original?.[ENCODED];
+  if (encoded === undefined) return intercepted;
+  const { value } = intercepted;
+  // An interceptor may change the value in place.
+  if (value === null || !isJsonOf(encoded.payload, value)) return intercepted;
+  return { ...intercepted, [ENCODED]: { ...encoded, value } };
+}
+
+function isJsonOf(payload: Uint8Array, value: unknown): boolean {
+  try {
+    return Buffer.from(formatValue(value)).equals(payload);
+  } catch {
+    // Encoding reports the value.
+    return false;
+  }
 }
 
 /** An encoder that derives the key from the value. */

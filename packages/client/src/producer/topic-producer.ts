@@ -25,7 +25,7 @@ import { rejectOperation } from "../transaction/transaction-work.ts";
 import { guarded } from "../util/guarded.ts";
 import { withDefinedKey } from "./defined-message.ts";
 import { type Failure, MessageLists } from "./message-lists.ts";
-import { type SendReject, type SendResolve, withoutEncoded } from "./outgoing-message.ts";
+import { type SendReject, type SendResolve, withEncodedOf, withoutEncoded } from "./outgoing-message.ts";
 import { isSendObserved, observeSend } from "./prepare-send.ts";
 import type { CloseProducerOptions, Producer, ProducerEvents, ProducerState } from "./producer.ts";
 import type { ProducerSettings, ResolvedProducerOptions } from "./producer-options.ts";
@@ -240,7 +240,6 @@ export class TopicProducer<T> implements Producer<T>, Closable {
   #intercept(message: ProducerMessage<T>, result: SendResult): ProducerMessage<T> {
     const { interceptors } = this.#options;
     if (interceptors.length === 0) return message;
-    // An interceptor may change the value in place.
     let outgoing = withoutEncoded(message);
     for (const interceptor of interceptors) {
       outgoing = this.#guard(() => interceptor.beforeSend?.(this, outgoing)) ?? outgoing;
@@ -254,7 +253,7 @@ export class TopicProducer<T> implements Producer<T>, Closable {
       (messageId) => notify(messageId, undefined),
       (error: unknown) => notify(undefined, error),
     );
-    return outgoing;
+    return withEncodedOf(message, outgoing);
   }
 
   /** Runs an interceptor's hook and logs any error or rejection. Returns undefined if it throws. */
