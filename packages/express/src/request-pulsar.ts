@@ -22,7 +22,7 @@ export interface RequestPulsar {
   /**
    * Returns the shared producer for a topic, e.g. to publish a list with `sendMany()`. Do not close it.
    *
-   * Unlike a route, the producer does not convert strings and numbers to dates and bigints.
+   * Unlike `publish()`, the producer cannot tell whether the body's parser has rounded an integer.
    */
   producer<Input = Uint8Array>(topic: string | TopicDefinition<unknown, Input>): Promise<Producer<Input>>;
   /** Creates a reader that closes when the response ends. */

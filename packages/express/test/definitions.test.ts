@@ -183,19 +183,22 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
   });
 
   it("does not let a validator's fallback replace a Date", async () => {
-    const { pulsar, app, url } = await setUp();
+    const { pulsar, app, url, stored } = await setUp();
     const topic = defineTopic({ name: broker.topic(), validator: z.object({ at: z.date().catch(new Date(0)) }) });
     app.post("/", pulsar.publish({ topic, body: () => ({ at }) }));
-    expect((await post(url, {})).status).toBe(422);
+    await post(url, {});
+    expect(await stored(topic as never)).toMatchObject([{ value: { at } }]);
   });
 
-  it("rejects null for a default, and a date that a union would drop", async () => {
-    const { pulsar, app, orders, url } = await setUp();
+  it("rejects null for a default, and keeps a date in a plain union", async () => {
+    const { pulsar, app, orders, url, stored } = await setUp();
     const validator = z.union([z.object({ paid: z.object({ at: z.date() }) }), z.object({})]);
+    const union = defineTopic({ name: broker.topic(), validator });
     app.post("/", json, pulsar.publish({ topic: orders }));
-    app.post("/union", json, pulsar.publish({ topic: defineTopic({ name: broker.topic(), validator }) }));
+    app.post("/union", json, pulsar.publish({ topic: union }));
     expect(await read(await post(url, { ...body, cents: null }))).toMatchObject(invalid("/cents"));
-    expect((await post(`${url}/union`, { paid: { at } })).status).toBe(422);
+    await post(`${url}/union`, { paid: { at } });
+    expect(await stored(union as never)).toMatchObject([{ value: { paid: { at } } }]);
     expect((await post(url, { ...body, unknown: [at] })).status).toBe(202);
   });
 

@@ -58,7 +58,7 @@ it("stores the body of an old page with the supplied fields, and without its opt
   const { client, topic, url, sendFromPage } = await setUp();
   const body = { cents: 5, at: null };
   await post(url, body);
-  await sendFromPage({ ...body, currency: null });
+  await sendFromPage(body);
   await post(`${url}/dated`, { cents: 5 });
   const reader = await client.createReader({ topic: topic.name, startMessageId: "earliest" });
   for (const value of [{ amount: 5 }, { amount: 5 }, { amount: 5, at: new Date(5) }]) {
@@ -85,8 +85,9 @@ it("logs the issues of another value that whenMissing parses, and hides them fro
   }
 });
 
-it.each(["currency", "amount"])("refuses null for %s in an HTTP body, where it may have been NaN", async (field) => {
-  const { url } = await setUp();
+it.each(["currency", "amount"])("refuses null for %s, where it may have been NaN", async (field) => {
+  const { url, sendFromPage } = await setUp();
+  expect(await sendFromPage({ cents: 5, [field]: null })).toContain("send-error");
   const response = await post(url, { cents: 5, [field]: null });
   expect(await response.json()).toMatchObject({ status: 422, errors: [{ pointer: `/${field}` }] });
 });

@@ -1,11 +1,11 @@
-// Checks an HTTP body against a definition, for Express's routes and the NestJS pipe.
+// Checks an HTTP body against a definition or a schema, for Express's routes and the NestJS pipe.
 
-import type { DefinitionParts } from "@pulsewire/protocol/internal";
 import type { EncodedValue } from "../hidden-options/sending.ts";
 import { isJsonSchema } from "../schema/is-schema.ts";
-import { encodePublisherInput } from "../schema/publishing/encode-input.ts";
+import { encodePublisherInput, type InputTarget } from "../schema/publishing/encode-input.ts";
 import type { Schema } from "../schema/schema.ts";
 import { invalidJson, schemaMismatch } from "./body-problems.ts";
+import { requireNoMisspeltField } from "./misspelt-field.ts";
 import type { Problem } from "./problem.ts";
 
 export interface AcceptedBody {
@@ -27,9 +27,9 @@ interface RefusedBody {
 }
 
 /** Validates a body without a broker, and restores the dates and bigints that came as JSON. The schema must be loaded. */
-export function checkBody(definition: DefinitionParts, body: unknown): AcceptedBody | RefusedBody {
-  if (!isJsonSchema(definition.schema)) return encodeBody(body, definition.schema);
-  const result = encodePublisherInput(definition, body);
+export function checkBody(target: InputTarget, body: unknown): AcceptedBody | RefusedBody {
+  if (!isJsonSchema(target.schema)) return encodeBody(body, target.schema);
+  const result = encodePublisherInput(target, body);
   if (result.refusal === undefined) {
     const { schema, value, payload, key, source } = result;
     return { value, payload, source, encoded: { schema, value, payload, key } };
@@ -42,6 +42,7 @@ export function checkBody(definition: DefinitionParts, body: unknown): AcceptedB
 export function encodeBody(value: unknown, schema: Schema<unknown>): AcceptedBody | RefusedBody {
   try {
     const payload = schema.split === undefined ? schema.encode(value) : (schema.split(value).value ?? new Uint8Array());
+    if (schema.info?.type === "AVRO") requireNoMisspeltField(value, schema.decode(payload));
     return { value, payload, source: payload };
   } catch (cause) {
     return { problem: schemaMismatch(cause) };

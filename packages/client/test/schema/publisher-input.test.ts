@@ -30,14 +30,24 @@ it.each([
   expect(encode(options, json).refusal).toBe(refusal);
 });
 
-it("uses the encode and the decode that a copy of a schema has", () => {
+it("uses the encode that a copy of a schema has, and its decode only together with that", () => {
   const schema = Schema.json({ validator });
   const padded = { ...schema, encode: (value: never) => Buffer.from(` ${JSON.stringify(value)}`) };
   expect(encode({ schema: padded }, valid)).toMatchObject({ payload: Buffer.from(` ${valid}`) });
   expect(encode({ schema: padded }, '{"id":"a"}').refusal).toBe("invalid");
-  const fixed = { ...schema, decode: () => JSON.parse(valid) };
-  expect(encode({ schema: fixed }, "{")).toMatchObject({ payload: Buffer.from(valid) });
+  const decode = () => JSON.parse(valid);
+  expect(encode({ schema: { ...schema, decode } }, '{"id":"a"}').refusal).toBe("invalid");
+  expect(encode({ schema: { ...padded, decode } }, "{")).toMatchObject({ payload: Buffer.from(` ${valid}`) });
 });
+
+it.each([{ definition: false }, { validator: z.object({ id: z.unknown() }) }] as const)(
+  "keeps the digits of a large integer, although the schema has bigints: false",
+  (options) => {
+    const json = '{"id":9007199254740993}';
+    const schema = Schema.json({ ...options, bigints: false });
+    expect(encode({ schema }, json)).toMatchObject({ payload: Buffer.from(json) });
+  },
+);
 
 it("does not take a repeated time that a transform removes for a lost date", () => {
   const since = z.string().transform((text) => new Date(text));

@@ -28,6 +28,8 @@ interface Input {
   readonly result?: Result;
   /** The results of the ways that may differ. A function chooses by the way's name. */
   readonly except?: Partial<Record<Difference, Result | ((way: string) => Result)>>;
+  /** The validator's output is not its input, so the compiler refuses to publish the result of a pipe. */
+  readonly hasOtherOutput?: true;
   readonly isInGate?: true;
 }
 
@@ -36,11 +38,9 @@ const at = new Date("2030-01-31T12:00:00Z");
 const order = (fields: z.ZodRawShape) => ({ validator: z.object({ customer: z.string(), ...fields }) });
 const record = (...fields: object[]) => ({ type: "record", name: "Order", fields }) as never;
 const withCustomer = (...fields: object[]) => record({ name: "customer", type: "string" }, ...fields);
-const needsConversion = { "Unconverted JSON": REFUSED } as const;
 const misspelt = {
   value: { customer, emial: "ada@example.com" },
   result: REFUSED,
-  except: { "Schema options": { customer, email: null } },
 } as const;
 const datedSlot = (slot: object) =>
   order({ slot: z.union([z.object(slot), z.object({ note: z.string().optional() })]) });
@@ -54,7 +54,7 @@ const INPUTS: readonly Input[] = [
     value: { customer: " ada ", isAdmin: true },
     result: { customer, cents: 1 },
     except: {
-      "Route options": { customer, cents: 1, [KEY]: " ada " },
+      "No definition": { customer, cents: 1, [KEY]: " ada " },
       "Command line": { customer: " ada ", isAdmin: true, [KEY]: undefined },
     },
     isInGate: true,
@@ -68,40 +68,37 @@ const INPUTS: readonly Input[] = [
     }),
   ),
 
-  { title: "a date", format: order({ at: z.date() }), value: { customer, at }, except: needsConversion },
+  { title: "a date", format: order({ at: z.date() }), value: { customer, at } },
   { title: "a coerced date", format: order({ at: z.coerce.date() }), value: { customer, at } },
   {
     title: "a date in Valibot",
     format: { validator: v.object({ customer: v.string(), at: v.date() }) },
     value: { customer, at },
-    except: needsConversion,
   },
   {
     title: "a date in ArkType",
     format: { validator: type({ customer: "string", at: "Date" }) },
     value: { customer, at },
-    except: needsConversion,
   },
   {
     title: "a date with a fallback",
     format: order({ at: z.date().catch(new Date(0)) }),
     value: { customer, at },
-    result: REFUSED,
-    except: { "JSON input": { customer, at: new Date(0) }, "Unconverted JSON": { customer, at: new Date(0) } },
+    isInGate: true,
   },
-  { title: "a small bigint", format: order({ id: z.bigint() }), value: { customer, id: 7n }, except: needsConversion },
+  { title: "a small bigint", format: order({ id: z.bigint() }), value: { customer, id: 7n } },
   {
     title: "a 64-bit bigint",
     format: order({ id: z.bigint() }),
     value: { customer, id: 2n ** 63n - 1n },
-    except: { "Rounded integers": REFUSED },
+    except: { "Parsed bodies": REFUSED },
   },
 
   {
     title: "a string that is transformed to a date",
     format: { ...order({ at: z.iso.datetime().transform((text) => new Date(text)) }), avroDefinition: withCustomer() },
     value: { customer, at: at.toISOString() },
-    except: { "Second validation": REFUSED, "Schema options": REFUSED },
+    hasOtherOutput: true,
     isInGate: true,
   },
   {
@@ -109,7 +106,7 @@ const INPUTS: readonly Input[] = [
     format: order({ cents: z.number().overwrite((cents) => cents * 2) }),
     value: { customer, cents: 1 },
     result: REFUSED,
-    except: { "Route options": (way) => (way.endsWith("validate") ? { customer, cents: 2 } : REFUSED) },
+    except: { "No definition": (way) => (way.endsWith("validate") ? { customer, cents: 2 } : REFUSED) },
   },
 
   {
@@ -128,7 +125,6 @@ const INPUTS: readonly Input[] = [
     format: order({ email: z.email().optional() }),
     value: { customer, email: null },
     result: REFUSED,
-    except: { "Defaults and nulls": { customer } },
     isInGate: true,
   },
   {
@@ -142,14 +138,18 @@ const INPUTS: readonly Input[] = [
     format: { ...order({ taxes: z.record(z.string(), z.int()) }), avroDefinition: false },
     value: { customer, taxes: { vat: null } },
     result: REFUSED,
-    except: { "Defaults and nulls": { customer, taxes: {} } },
   },
   {
     title: "null in a coerced, optional field",
     format: order({ cents: z.coerce.number().optional() }),
     value: { customer, cents: null },
     result: { customer },
-    except: { "Route options": (way) => (way.endsWith("validate") ? { customer, cents: 0 } : { customer }) },
+  },
+  {
+    title: "null in a coerced, required field",
+    format: order({ cents: z.coerce.number() }),
+    value: { customer, cents: null },
+    result: REFUSED,
   },
   {
     title: "a missing nullable field",
@@ -194,7 +194,6 @@ const INPUTS: readonly Input[] = [
     }),
     value: { customer, to: { by: "mail", emial: "ada@example.com" } },
     result: REFUSED,
-    except: { "Schema options": { customer, to: { by: "mail", email: null } } },
   },
 
   {
@@ -206,18 +205,15 @@ const INPUTS: readonly Input[] = [
       ]),
     }),
     value: { customer, slot: { is: "fixed", at } },
-    except: needsConversion,
   },
   {
-    title: "a date that a union would drop",
+    title: "a date in a plain union",
     format: datedSlot({ at: z.date() }),
     value: { customer, slot: { at } },
-    result: REFUSED,
-    except: { "Schema options": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
     isInGate: true,
   },
   {
-    title: "a date that a union would drop, beside a string that is transformed to a date",
+    title: "a date in a plain union, beside a string that is transformed to a date",
     format: {
       validator: datedSlot({ at: z.date() }).validator.extend({
         since: z.string().transform((text) => new Date(text)),
@@ -225,8 +221,7 @@ const INPUTS: readonly Input[] = [
       avroDefinition: withCustomer(),
     },
     value: { customer, slot: { at }, since: at.toISOString() },
-    result: REFUSED,
-    except: { "Unconverted JSON": { customer, slot: {}, since: at } },
+    hasOtherOutput: true,
     isInGate: true,
   },
   {
@@ -239,21 +234,19 @@ const INPUTS: readonly Input[] = [
     },
     value: { customer, time: at.toISOString() },
     result: { customer, day: "2030-01-31" },
+    // A function at the start of a `validate` gets a raw body as it is.
+    except: { "No definition": (way) => (way.startsWith("a webhook") ? REFUSED : { customer, day: "2030-01-31" }) },
     isInGate: true,
   },
   {
-    title: "a date that a union would drop together with a small bigint",
+    title: "a date and a small bigint in a plain union",
     format: datedSlot({ at: z.date(), id: z.bigint() }),
     value: { customer, slot: { at, id: 7n } },
-    result: REFUSED,
-    except: { "JSON input": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
   },
   {
-    title: "a small bigint that a union would drop",
+    title: "a small bigint in a plain union",
     format: datedSlot({ id: z.bigint() }),
     value: { customer, slot: { id: 7n } },
-    result: REFUSED,
-    except: { "JSON input": { customer, slot: {} }, "Unconverted JSON": { customer, slot: {} } },
   },
 
   {
@@ -261,14 +254,13 @@ const INPUTS: readonly Input[] = [
     format: { ...order({ amount: z.int() }), whenMissing: { amount: (old: { cents: number }) => old.cents } },
     value: { customer, cents: 5 },
     result: REFUSED,
-    except: { "JSON input": { customer, amount: 5 } },
+    except: { "Older bodies": { customer, amount: 5 } },
   },
   {
     title: "a missing field with an Avro default",
     format: { ...order({ count: z.int() }), avroDefinition: withCustomer({ name: "count", type: "long", default: 7 }) },
     value: { customer },
     result: REFUSED,
-    except: { "Defaults and nulls": { customer, count: 7 } },
     isInGate: true,
   },
   {
@@ -279,7 +271,11 @@ const INPUTS: readonly Input[] = [
     },
     value: { customer },
     result: REFUSED,
-    except: { "Defaults and nulls": { customer, email: null } },
+  },
+  {
+    title: "a misspelt field of a JSON schema without a validator",
+    format: { schema: Schema.json({ definition: withCustomer({ name: "count", type: "long", default: 7 }) }) },
+    value: { customer, cuont: 1 },
   },
 
   { title: "an Avro value", format: { schema: Schema.avro(withCustomer()) }, value: { customer } },
@@ -293,12 +289,13 @@ const INPUTS: readonly Input[] = [
     title: "an Avro value whose key field gets its default",
     format: { schema: Schema.avro(record({ name: "customer", type: "string", default: "guest" })) },
     value: {},
-    result: { customer: "guest", [KEY]: undefined },
-    except: { "Avro keys": { customer: "guest" } },
+    result: { customer: "guest" },
+    isInGate: true,
   },
 ];
 
-function applies({ needs, has }: Way, { format, except = {} }: Input): boolean {
+function applies(name: string, { needs, has }: Way, { format, except = {}, hasOtherOutput }: Input): boolean {
+  if (hasOtherOutput && name.startsWith("PulsarBodyPipe")) return false;
   // The command checks a value against the registered schema, which has its own tests.
   if (has.includes("Command line")) return "Command line" in except;
   const { validator, whenMissing, avroDefinition: definition }: Format = format;
@@ -313,7 +310,7 @@ function expectedOf(name: string, { has }: Way, { format, value, result = value,
   if (stored === REFUSED) return REFUSED;
   const key = Reflect.get(stored, KEY in stored ? KEY : "customer");
   if (key === undefined) return { json: formatJson(stored) };
-  const hasDefinition = !has.includes("Route options");
+  const hasDefinition = !has.includes("No definition");
   const group = hasDefinition ? `pw-group-${murmur3Hash32(key) % KEY_GROUPS}/${KEY_GROUPS}` : undefined;
   const { hashingScheme = "JavaStringHash" }: Format = hasDefinition ? format : {};
   return { json: formatJson(stored), key, group, partition: HASHES[hashingScheme](key) % PARTITIONS };
@@ -321,7 +318,7 @@ function expectedOf(name: string, { has }: Way, { format, value, result = value,
 
 function describeMessage({ data, key, orderingKey, messageId }: Message<Uint8Array>, { schema }: Format): unknown {
   return {
-    json: schema === undefined ? Buffer.from(data).toString() : formatJson(schema.decode(data)),
+    json: schema?.info?.type === "AVRO" ? formatJson(schema.decode(data)) : Buffer.from(data).toString(),
     key,
     group: orderingKey && Buffer.from(orderingKey).toString(),
     partition: key === undefined ? undefined : messageId.partitionIndex,
@@ -348,7 +345,7 @@ onEachBroker("every way to publish", (behaviour) => {
         const producer = await parts.client.createProducer({ topic: parts.topic });
         const reader = await parts.client.createReader({ topic: context.topic, startMessageId: "earliest" });
 
-        const ways = Object.entries(WAYS).filter(([, way]) => applies(way, input));
+        const ways = Object.entries(WAYS).filter(([name, way]) => applies(name, way, input));
         const results: Record<string, unknown> = {};
         for (const [name, { publish }] of ways) {
           results[name] = await publish(parts, input.value).then(async () => {

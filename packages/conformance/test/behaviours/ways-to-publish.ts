@@ -16,17 +16,7 @@ import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { connectWebSocket } from "../../src/suite/web-socket.ts";
 
 /** The rows of the table in docs/reference/topics.md. */
-export const DIFFERENCES = [
-  "JSON input",
-  "Rounded integers",
-  "Defaults and nulls",
-  "Schema options",
-  "Second validation",
-  "Avro keys",
-  "Unconverted JSON",
-  "Route options",
-  "Command line",
-] as const;
+export const DIFFERENCES = ["Older bodies", "Parsed bodies", "No definition", "Command line"] as const;
 export type Difference = (typeof DIFFERENCES)[number];
 
 /** A topic's definition, apart from its name and key. */
@@ -90,7 +80,8 @@ export async function setUp(
     createRoutes,
     jsonSchema,
     topic: define(format),
-    withSchema: (options = {}) => define({ schema: jsonSchema(options), hashingScheme: format.hashingScheme }),
+    withSchema: (options = {}, copy = (schema: Schema<unknown>) => schema) =>
+      define({ schema: copy(jsonSchema(options)), hashingScheme: format.hashingScheme }),
 
     post: async (value: unknown, handlers: RequestHandler[], headers = {}): Promise<void> => {
       const path = `/${++paths}`;
@@ -131,6 +122,9 @@ const way = (has: Way["has"], publish: Way["publish"], needs?: Way["needs"]): Wa
 
 const lossless = [express.raw({ type: "json" }), losslessJson()];
 const keyOfBody = ({ body }: Request) => body.customer;
+
+const asynchronous = (validator: Format["validator"]) =>
+  validator instanceof z.ZodType ? validator.refine(async () => true) : validator;
 
 const route =
   (optionsOf: (parts: Parts) => PublishOptions<string | TopicDefinition>): Way["publish"] =>
@@ -202,31 +196,31 @@ export const WAYS: Readonly<Record<string, Way>> = {
     ({ caller, request }, value) => request((to, signal) => caller.requestFrom(to, value, { signal })),
     "a validator",
   ),
-  "a page with the definition": way(["Avro keys"], async ({ page, topic }, value) => {
+  "a page with the definition": way([], async ({ page, topic }, value) => {
     await using producer = await page(topic).createProducer({ topic });
     await producer.send({ value });
   }),
 
   "a route": way(
-    ["JSON input"],
+    ["Older bodies"],
     route(({ topic }) => ({ topic })),
   ),
-  "a route with express.json()": way(["Rounded integers", "JSON input"], ({ post, pulsar, topic }, value) =>
+  "a route with express.json()": way(["Parsed bodies", "Older bodies"], ({ post, pulsar, topic }, value) =>
     post(value, [express.json(), pulsar.publish({ topic })]),
   ),
   "a route with a body function": way(
-    ["JSON input"],
+    ["Older bodies"],
     route(({ topic }) => ({ topic, body: ({ body }) => ({ ...body }) })),
   ),
   "a route with allowTopics": way(
-    ["JSON input"],
+    ["Older bodies"],
     route(({ topic }) => ({ topic: () => topic.name, allowTopics: [topic] })),
   ),
-  "a route with an interceptor": way(["Second validation", "JSON input"], ({ post, createRoutes, topic }, value) =>
+  "a route with an interceptor": way(["Older bodies"], ({ post, createRoutes, topic }, value) =>
     post(value, [...lossless, createRoutes([{ beforeSend: (_, message) => message }]).publish({ topic })]),
   ),
   "a webhook": way(
-    ["JSON input"],
+    ["Older bodies"],
     ({ post, pulsar, topic }, value) => {
       const webhook = pulsar.publish({ topic, body: "raw", verify: hmac({ header: "mac", secret: "s" }) });
       const mac = createHmac("sha256", "s").update(formatJson(value)).digest("hex");
@@ -235,36 +229,35 @@ export const WAYS: Readonly<Record<string, Way>> = {
     "a validator",
   ),
   "request.pulsar.publish()": way(
-    ["JSON input"],
+    ["Older bodies"],
     inHandler(({ pulsar, body }, { topic }) => pulsar.publish(topic, body)),
   ),
-  "PulsarBodyPipe and publishTo()": way(
-    ["Rounded integers", "Second validation", "JSON input"],
-    async ({ proxy, topic }, value) => proxy.publishTo(topic, await piped(topic, value)),
+  "PulsarBodyPipe and publishTo()": way(["Parsed bodies", "Older bodies"], async ({ proxy, topic }, value) =>
+    proxy.publishTo(topic, await piped(topic, value)),
   ),
   "PulsarBodyPipe and requestFrom()": way(
-    ["Rounded integers", "Second validation", "JSON input"],
+    ["Parsed bodies", "Older bodies"],
     ({ caller, request }, value) =>
       request(async (to, signal) => caller.requestFrom(to, await piped(to, value), { signal })),
     "a validator",
   ),
   "the gateway": way(
-    ["Avro keys", "Defaults and nulls", "JSON input"],
+    ["Older bodies"],
     plainPage(({ topic }) => topic),
   ),
 
   "a route whose definition has a schema": way(
-    ["Defaults and nulls", "JSON input"],
+    ["Older bodies"],
     route(({ withSchema }) => ({ topic: withSchema() })),
     "a JSON schema",
   ),
   "request.pulsar.publish() with such a definition": way(
-    ["Defaults and nulls", "JSON input"],
+    ["Older bodies"],
     inHandler(({ pulsar, body }, { withSchema }) => pulsar.publish(withSchema(), body)),
     "a JSON schema",
   ),
   "PulsarBodyPipe with such a definition": way(
-    ["Rounded integers", "Second validation", "Defaults and nulls", "JSON input"],
+    ["Parsed bodies", "Older bodies"],
     async ({ proxy, withSchema }, value) => {
       const topic = withSchema();
       await proxy.publishTo(topic, await piped(topic, value));
@@ -272,34 +265,53 @@ export const WAYS: Readonly<Record<string, Way>> = {
     "a JSON schema",
   ),
   "the gateway with such a definition": way(
-    ["Defaults and nulls", "JSON input"],
+    ["Older bodies"],
     plainPage(({ withSchema }) => withSchema()),
     "a JSON schema",
   ),
   "a route whose schema has bigints: false": way(
-    ["Rounded integers", "Schema options", "Defaults and nulls", "JSON input"],
+    ["Parsed bodies", "Older bodies"],
     ({ post, pulsar, withSchema }, value) =>
       post(value, [express.json(), pulsar.publish({ topic: withSchema({ bigints: false }) })]),
     "a JSON schema",
   ),
   "the gateway, if the schema has validate: true": way(
-    ["Schema options", "Defaults and nulls", "JSON input"],
+    ["Older bodies"],
     plainPage(({ withSchema }) => withSchema({ validate: true })),
     "an Avro definition",
   ),
+  "a route whose schema has its own decode": way(
+    ["Older bodies"],
+    route(({ withSchema }) => ({ topic: withSchema({}, (own) => ({ ...own, decode: (data) => own.decode(data) })) })),
+    "a JSON schema",
+  ),
 
   "requestFrom() with a request's body": way(
-    ["Unconverted JSON"],
+    [],
     inHandler(({ body }, { caller, request }) => request((to, signal) => caller.requestFrom(to, body, { signal }))),
     "a validator",
   ),
   "a route with validate": way(
-    ["Route options", "Unconverted JSON"],
+    ["No definition"],
     route(({ topic, format }) => ({ topic: topic.name, validate: format.validator, key: keyOfBody })),
     "a JSON schema",
   ),
+  "a route with an asynchronous validate": way(
+    ["No definition"],
+    route(({ topic, format }) => ({ topic: topic.name, validate: asynchronous(format.validator), key: keyOfBody })),
+    "a JSON schema",
+  ),
+  "a webhook with validate": way(
+    ["No definition"],
+    ({ post, pulsar, topic, format }, value) => {
+      const key = ({ body }: Request) => JSON.parse(body).customer;
+      const webhook = pulsar.publish({ topic: topic.name, body: "raw", validate: format.validator, key });
+      return post(value, [express.raw({ type: "json" }), webhook]);
+    },
+    "a JSON schema",
+  ),
   "a route with schema": way(
-    ["Route options", "Unconverted JSON"],
+    ["No definition"],
     route(({ topic, jsonSchema }) => ({ topic: topic.name, schema: jsonSchema(), key: keyOfBody })),
     "a JSON schema",
   ),

@@ -1,21 +1,21 @@
 import type { Schema } from "@pulsewire/client";
-import { encodeBody, nestedTooDeeply, toJsonText } from "@pulsewire/client/internal";
+import { encodeBody, nestedTooDeeply } from "@pulsewire/client/internal";
+import { formatValue } from "@pulsewire/protocol/internal";
 import { HttpProblem } from "../http/http-problem.ts";
 import { toHttpProblem } from "../http/problem-of.ts";
+import { applicationFaults } from "../http/route-log.ts";
 
-/** Passes bytes and strings through, and encodes the rest as JSON. @throws HttpProblem 422 if not serializable */
+/** Passes bytes and strings through, and encodes the rest as JSON. @throws HttpProblem 422 if JSON cannot store it */
 export function toPayload(value: unknown): Uint8Array | null {
   if (value === null || value instanceof Uint8Array) return value;
-  const text = typeof value === "string" ? value : stringify(value);
-  if (text === undefined) throw new HttpProblem(422, "INVALID_MESSAGE", "There is nothing to publish.");
-  return Buffer.from(text);
-}
-
-function stringify(value: unknown): string | undefined {
+  if (value === undefined) throw new HttpProblem(422, "INVALID_MESSAGE", "There is nothing to publish.");
   try {
-    return toJsonText(value);
+    return Buffer.from(typeof value === "string" ? value : formatValue(value));
   } catch (cause) {
-    throw cause instanceof RangeError ? toHttpProblem(nestedTooDeeply(cause)) : cause;
+    if (cause instanceof RangeError) throw toHttpProblem(nestedTooDeeply(cause));
+    const problem = new HttpProblem(422, "INVALID_MESSAGE", "The value cannot be stored as JSON.", { cause });
+    applicationFaults.add(problem);
+    throw problem;
   }
 }
 

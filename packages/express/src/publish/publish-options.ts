@@ -67,7 +67,12 @@ export interface PublishOptions<Topic = string, Body = unknown> {
    * an exact check, declare the result as `InputOf<typeof orders>`. For no check, declare it as `unknown`.
    */
   readonly body?: "json" | "raw" | FromRequest<Body> | undefined;
-  /** A Standard Schema (zod, valibot, ArkType, ...) or an equivalent function. Its output is published. */
+  /**
+   * A Standard Schema (zod, valibot, ArkType, ...) or an equivalent function. Either may be async. Its output is published.
+   *
+   * A Standard Schema reads JSON as a definition's validator does, with dates and bigints. If it describes an object or an
+   * array, a raw body is parsed for it. A function gets the value unchanged.
+   */
   readonly validate?: Validator | undefined;
   /**
    * Encodes the payload and is registered with the topic, e.g. the client's `Schema.json(...)` or `Schema.avro(...)`. A

@@ -38,6 +38,11 @@ export function checkJsonBody(request: Request): void {
   if (problem !== undefined) throw toHttpProblem(problem);
 }
 
+/** Call before a value is parsed as JSON, whatever the request's media type. @throws HttpProblem as {@link requireUtf8} does */
+export function checkJsonBytes(request: Request, value: unknown): void {
+  if (Buffer.isBuffer(value) && value === knownBytes(request)) requireUtf8(request, value);
+}
+
 /**
  * Returns the body's bytes from `request.rawBody`, `express.raw()` or `express.text()`.
  *

@@ -1,8 +1,19 @@
-import { nestedTooDeeply, toFieldErrors } from "@pulsewire/client/internal";
-import { TooCostlyError, validateWithinLimit } from "@pulsewire/protocol/internal";
+import { invalidJson, nestedTooDeeply, toFieldErrors } from "@pulsewire/client/internal";
+import {
+  convertInput,
+  decodeJsonText,
+  firstIssuesOf,
+  parseJson,
+  placeOf,
+  type StandardValidator,
+  TooCostlyError,
+  validateWithinLimit,
+} from "@pulsewire/protocol/internal";
+import type { Request } from "express";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { toHttpProblem } from "../http/problem-of.ts";
+import { checkJsonBytes } from "./raw-body.ts";
 
 /** A single validation error. */
 export interface ValidationIssue {
@@ -32,7 +43,7 @@ export async function validated(
   try {
     result = await callbacks.wait(
       "validate",
-      "~standard" in validator ? validateWithinLimit(validator, value, maxBytes) : validator(value),
+      "~standard" in validator ? convertAndValidate(validator as StandardValidator, value, maxBytes) : validator(value),
     );
   } catch (cause) {
     if (cause instanceof RangeError && cause.message.includes("call stack"))
@@ -48,4 +59,40 @@ export async function validated(
   }
   const members = { errors: toFieldErrors(fields.issues) };
   throw new HttpProblem(status, "INVALID_BODY", "The body failed validation.", { members });
+}
+
+/** A definition's parser cannot serve here, because this validator may be asynchronous. */
+function convertAndValidate(
+  validator: StandardValidator,
+  value: unknown,
+  maxValidationBytes: number | undefined,
+): unknown {
+  let input: unknown;
+  try {
+    input = convertInput({ validator, maxValidationBytes }, value);
+  } catch (error) {
+    const issues = firstIssuesOf(error);
+    if (issues === undefined) throw error;
+    return { issues };
+  }
+  return validateWithinLimit(validator, input, maxValidationBytes);
+}
+
+/**
+ * Parses bytes as JSON if the validator describes an object or an array. It would otherwise take the Buffer for an object
+ * without fields, and return its defaults.
+ *
+ * @throws HttpProblem 400 or 415 if the bytes are not JSON in UTF-8
+ */
+export function inputFor(validator: Validator, value: unknown, request: Request): unknown {
+  if (!(value instanceof Uint8Array && "~standard" in validator)) return value;
+  const { containers, isOpaque } = placeOf(validator);
+  // A function that sees the value first may parse it by itself.
+  if (containers.length === 0 || isOpaque) return value;
+  checkJsonBytes(request, value);
+  try {
+    return parseJson(decodeJsonText(value));
+  } catch (cause) {
+    throw toHttpProblem(invalidJson(cause as Error));
+  }
 }

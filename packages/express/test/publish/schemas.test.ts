@@ -1,5 +1,6 @@
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient, Schema } from "@pulsewire/client";
+import { defineTopic } from "@pulsewire/protocol/topics";
 import express from "express";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { addCleanup, ONE_CALLER, post, pulsarFor, read, serve } from "../serve.ts";
@@ -64,11 +65,32 @@ it.each([
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
   const app = express().use(express.json());
   app.post("/", pulsar.publish({ topic: broker.topic(), schema }));
-  // With a limit, the route encodes the value before the producer does.
   app.post("/limited", pulsar.publish({ topic: broker.topic(), schema, maxBytes: 100 }));
   const { url } = await serve(app);
   const errors = pointers.map((pointer) => ({ pointer, message: expect.any(String) as string }));
   for (const path of ["/", "/limited"]) {
     expect(await read(await post(url + path, { id: "seven" }))).toMatchObject({ status: 422, body: { errors } });
+  }
+});
+
+it("refuses a misspelt field instead of storing an Avro default", async () => {
+  const note = { name: "note", type: ["null", "string"], default: null };
+  const line = { type: "record", name: "Line", fields: [note] };
+  const lines = { name: "lines", type: { type: "array", items: line }, default: [] };
+  const schema = Schema.avro({ type: "record", name: "Order", fields: [note, lines] } as never) as Schema<unknown>;
+  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
+  const app = express().use(express.json());
+  app.post("/named", pulsar.publish({ topic: broker.topic(), schema }));
+  app.post("/defined", pulsar.publish({ topic: defineTopic({ name: broker.topic(), schema }) }));
+  const { url } = await serve(app);
+  for (const path of ["/named", "/defined"]) {
+    for (const [body, pointer] of [
+      [{ ntoe: "a" }, "/ntoe"],
+      [{ note: "a", lines: [{}, { ntoe: "b" }] }, "/lines/1/ntoe"],
+    ] as const) {
+      expect(await read(await post(url + path, body))).toMatchObject({ status: 422, body: { errors: [{ pointer }] } });
+    }
+    for (const body of [{}, { note: "a", lines: [{}], other: 1 }])
+      expect((await post(url + path, body)).status).toBe(202);
   }
 });

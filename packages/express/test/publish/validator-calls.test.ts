@@ -78,3 +78,20 @@ it("stores and validates what an interceptor has changed in place", async () => 
   expect(await next()).toEqual(["b", '{"customer":"b"}']);
   expect((await post(url, { customer: "c" })).status).toBe(422);
 });
+
+it.each([
+  ["an object", z.object({ weekly: z.boolean().default(true) }), '{"weekly":false}'],
+  ["a Buffer", z.instanceof(Buffer).transform((bytes) => bytes.length), "16"],
+  [
+    "its own parser",
+    z.preprocess((bytes) => ({ text: String(bytes).length }), z.object({ text: z.int() })),
+    '{"text":16}',
+  ],
+  ["a function", (value: unknown) => ({ value: Buffer.isBuffer(value) }), "true"],
+])("gives a raw body to a validate that has %s", async (_, validate, stored) => {
+  const topic = broker.topic();
+  const route = pulsarFor({ serviceUrl: broker.serviceUrl }).publish({ topic, body: "raw", validate });
+  const { url } = await serve(express().post("/", express.raw({ type: "json" }), route));
+  expect((await post(url, { weekly: false })).status).toBe(202);
+  expect(await broker.topics.get(topic).messages()).toMatchObject([{ text: stored }]);
+});

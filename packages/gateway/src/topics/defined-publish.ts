@@ -32,7 +32,7 @@ export function definedPublish(
   const exceeded = hasValidator(definition.schema) ? exceededJsonLimit(publish.payload) : undefined;
   if (exceeded !== undefined) return exceeded;
   // The payload is encoded again, so that no consumer sees a field that the validator strips.
-  const result = encodePublisherInput(definition, publish.payload, { isLenient: true, refusesNull: true });
+  const result = encodePublisherInput(definition, publish.payload, { refusesNull: true });
   if (result.refusal === "fault") onFault(result.cause);
   if (result.refusal !== undefined) return reasonOfRefusal(result);
   // The caller's key is not compared, because the validator may generate the key's field on each run.

@@ -1,10 +1,4 @@
-import {
-  type JsonBigints,
-  planOf,
-  type Validation,
-  validatingParser,
-  type WhenMissing,
-} from "@pulsewire/protocol/internal";
+import { planOf, type Validation, validatingParser, type WhenMissing } from "@pulsewire/protocol/internal";
 import type { Schema } from "../schema.ts";
 
 /** The validator of a JSON schema. */
@@ -25,10 +19,10 @@ type Decode = Schema<unknown>["decode"] & { [VALIDATOR]?: ExposedValidator };
 export function exposingValidator<T>(
   schema: Schema<T>,
   validation: Validation,
-  integers: JsonBigints = "unsafe",
   toBytes: ExposedValidator["toBytes"] = (json) => Buffer.from(json),
 ): Schema<T> {
-  const readInput = validatingParser({ ...validation, isInput: true }, integers, undefined, planOf);
+  // Even with `bigints: false`, because a rounded integer must not be stored.
+  const readInput = validatingParser({ ...validation, isInput: true }, "unsafe", undefined, planOf);
   (schema.decode as Decode)[VALIDATOR] = { validation, readInput, toBytes };
   return schema;
 }
