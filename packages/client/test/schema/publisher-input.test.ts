@@ -44,7 +44,7 @@ it.each([{ definition: false }, { validator: z.object({ id: z.unknown() }) }] as
   "keeps the digits of a large integer, although the schema has bigints: false",
   (options) => {
     const json = '{"id":9007199254740993}';
-    const schema = Schema.json({ ...options, bigints: false });
+    const schema = Schema.json({ ...options, bigints: false } as never);
     expect(encode({ schema }, json)).toMatchObject({ payload: Buffer.from(json) });
   },
 );

@@ -123,7 +123,7 @@ const way = (has: Way["has"], publish: Way["publish"], needs?: Way["needs"]): Wa
 const lossless = [express.raw({ type: "json" }), losslessJson()];
 const keyOfBody = ({ body }: Request) => body.customer;
 
-const asynchronous = (validator: Format["validator"]) =>
+const asynchronous = (validator: PublishOptions["validate"]) =>
   validator instanceof z.ZodType ? validator.refine(async () => true) : validator;
 
 const route =

@@ -1,13 +1,13 @@
-import type { Schema } from "../schema.ts";
+type Methods = Readonly<Record<"encode" | "decode", object>>;
 
 /** A property of `encode` and `decode`, so that a copy of the schema keeps it unless it replaces both. */
 const PLAIN_JSON: unique symbol = Symbol.for("pulsewire.plainJson");
 
 /** Marks a schema whose values are parsed JSON, so that a publisher's JSON can go to `encode` without `decode`. */
-export function markPlainJson({ encode, decode }: Schema<unknown>): void {
-  for (const method of [encode, decode]) Object.assign(method, { [PLAIN_JSON]: true });
+export function markPlainJson(schema: Methods): void {
+  for (const method of [schema.encode, schema.decode]) Object.assign(method, { [PLAIN_JSON]: true });
 }
 
-export function isPlainJson({ encode, decode }: Schema<unknown>): boolean {
+export function isPlainJson({ encode, decode }: Methods): boolean {
   return PLAIN_JSON in encode || PLAIN_JSON in decode;
 }
