@@ -2,6 +2,7 @@ import { type SchemaInfo, schemaInfoToWire } from "@pulsewire/protocol";
 import type { ClientContext } from "../core/client-context.ts";
 import { withConflictingVersion } from "../schema/conflicting-version.ts";
 import { registerSchema } from "../schema/register-schema.ts";
+import type { PayloadCheck } from "../schema/schema-adapter.ts";
 import { retry } from "../session/retry.ts";
 import type { Session } from "../session/session.ts";
 
@@ -18,6 +19,7 @@ export class MessageSchemas {
   readonly #session: Session;
   readonly #closing: AbortController = new AbortController();
   #versions: WeakMap<SchemaInfo, Uint8Array | Promise<Uint8Array>> = new WeakMap();
+  readonly #checks: WeakMap<SchemaInfo, PayloadCheck | undefined> = new WeakMap();
 
   constructor(topic: string, context: ClientContext, session: Session) {
     this.#topic = topic;
@@ -39,6 +41,11 @@ export class MessageSchemas {
     return registered;
   }
 
+  /** Returns the check for a schema's messages, once its version is known. */
+  checkOf(info: SchemaInfo): PayloadCheck | undefined {
+    return this.#checks.get(info);
+  }
+
   /** Call on disconnect: the next broker may be in another cluster, with different version numbers. */
   forget(): void {
     this.#versions = new WeakMap();
@@ -57,9 +64,10 @@ export class MessageSchemas {
       const connection = await this.#session.whenReady({ timeoutMs });
       // After a reconnect, the held message has already started a new registration.
       if (versions !== this.#versions) return this.versionOf(info);
-      const { schemaVersion } = await registerSchema(info, { ...this.#context, topic }, (own) =>
-        connection.request("GET_OR_CREATE_SCHEMA", { topic, schema: schemaInfoToWire(own) }, { topic }),
-      );
+      const { schemaVersion } = await registerSchema(info, { ...this.#context, topic }, (own, check) => {
+        this.#checks.set(info, check);
+        return connection.request("GET_OR_CREATE_SCHEMA", { topic, schema: schemaInfoToWire(own) }, { topic });
+      });
       return schemaVersion === undefined ? NO_VERSION : Uint8Array.from(schemaVersion);
     };
     return retry(request, { ...this.#context, timeoutMs, signal: this.#closing.signal }).catch(

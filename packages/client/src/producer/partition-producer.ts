@@ -18,6 +18,7 @@ import { generateProducerName } from "../message-identity.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { registerSchema } from "../schema/register-schema.ts";
 import { requestAfterRejection } from "../schema/request-after-rejection.ts";
+import type { PayloadCheck } from "../schema/schema-adapter.ts";
 import { Session } from "../session/session.ts";
 import type { AttachAttempt, Attachment } from "../session/session-types.ts";
 import { type ProducerStatistics, ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
@@ -314,10 +315,11 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
         { timeoutMs: attempt.timeoutMs, signal: attempt.signal, onQueued: attempt.onQueued, topic, producerName },
       );
     const { lookup, logger } = this.#settings.context;
-    const target = { topic, lookup, logger, signal: attempt.signal, preferred: this.#acceptedSchema };
-    const declare = async (info: SchemaInfo | undefined): Promise<CommandProducerSuccess> => {
+    const target = { topic, lookup, logger, signal: attempt.signal, accepted: this.#acceptedSchema };
+    const declare = async (info: SchemaInfo | undefined, check?: PayloadCheck): Promise<CommandProducerSuccess> => {
       const response = await register(info);
       this.#acceptedSchema = info;
+      this.#pipeline.payloadCheck = check;
       return response;
     };
     const success = await registerSchema(schema.info, target, declare).catch(async (error: unknown) => {

@@ -19,12 +19,14 @@ import {
   type PulsarErrorContext,
 } from "../errors.ts";
 import { identityOfSend, isGeneratedName, randomIdentity } from "../message-identity.ts";
+import type { PayloadCheck } from "../schema/schema-adapter.ts";
 import type { Session } from "../session/session.ts";
 import type { ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
 import { hasCode } from "../util/has-code.ts";
 import { batchMemory } from "./batch-memory.ts";
 import { type Batch, Batcher } from "./batching.ts";
+import { checkOutgoing } from "./check-outgoing.ts";
 import { FlowControl } from "./flow-control.ts";
 import { HeldMessages } from "./held-messages.ts";
 import { MessageSchemas } from "./message-schemas.ts";
@@ -46,6 +48,8 @@ const CLOSE_WAIT_MS = 500;
 export class SendPipeline {
   readonly flowControl: FlowControl;
   readonly sequenceIds: SequenceIds = new SequenceIds();
+  /** Set if the producer has declared another client's schema, which some of its values may not fit. */
+  payloadCheck: PayloadCheck | undefined;
   readonly #options: ProducerSettings;
   readonly #clock: Clock;
   readonly #session: Session;
@@ -155,6 +159,8 @@ export class SendPipeline {
     if (message.sequenceId !== undefined) this.sequenceIds.areExplicit = true;
     try {
       message.checkPayload();
+      const check = this.#checkOf(message);
+      if (check !== undefined) checkOutgoing(message, check, this.#options);
       message.sequenceId ??= this.sequenceIds.next();
     } catch (error) {
       this.#rejectMessage(message, error);
@@ -178,6 +184,11 @@ export class SendPipeline {
     const mayStall = this.#batcher.fillsOneBatch && this.#pending.isIdle && this.flowControl.isHalfFull;
     if (this.#batcher.isFull || mayStall || (hasDefaultDelay && this.#batcher.isOverdue(delayMs))) this.#flushBatch();
     else this.#scheduleFlush();
+  }
+
+  #checkOf({ schema, schemaVersion }: OutgoingMessage): PayloadCheck | undefined {
+    if (schema !== undefined) return this.#schemas.checkOf(schema);
+    return schemaVersion === undefined ? this.payloadCheck : undefined;
   }
 
   /** Sends the open batch at the end of this turn or after the publish delay. */

@@ -3,12 +3,15 @@ import {
   isSameDefinition,
   type KeyValueSchema,
   packKeyValueSchema,
+  unpackKeyValue,
   unpackKeyValueSchema,
 } from "@pulsewire/protocol/internal";
+import { isSameSchema } from "./is-registered.ts";
+import { inHalf } from "./key-value-issues.ts";
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import { bytes } from "./primitive/text-schemas.ts";
 import type { InfoWithFallback } from "./schema-adapter.ts";
-import { adapterOf, alignWith, type Fit, matches, withAdapter } from "./schema-adapter.ts";
+import { adapterOf, alignWith, type Fit, matches, type PayloadCheck, withAdapter } from "./schema-adapter.ts";
 
 /** The schema that the Java client registers for a raw key or value. */
 const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");
@@ -74,16 +77,45 @@ export function keyValueInfo(
         doubt: keys.doubt ?? values.doubt,
       };
     },
-    findFieldMissingFrom: (registered) => {
+    join: (registered) => {
       const other = halvesOf(registered);
-      if (other === undefined) return undefined;
-      const inKey = adapterOf(key)?.findFieldMissingFrom?.(other.key);
-      return inKey ?? adapterOf(value)?.findFieldMissingFrom?.(other.value);
+      const keys = other && adapterOf(key)?.join?.(other.key);
+      const values = other && adapterOf(value)?.join?.(other.value);
+      if (other === undefined || (keys ?? values) === undefined) return undefined;
+      const keep = (own: SchemaInfo, stored: SchemaInfo): boolean =>
+        isSameSchema(own, stored) || matches(own, stored, "shape") || matches(own, stored, "avro");
+      const halves = {
+        key: keys || keep(key, other.key) ? other.key : key,
+        value: values || keep(value, other.value) ? other.value : value,
+      };
+      const isStored = halves.key === other.key && halves.value === other.value && encodingType === other.encodingType;
+      return {
+        form: isStored ? registered : packKeyValueSchema({ ...halves, encodingType }),
+        check: (keys?.check ?? values?.check) && pairCheck(keys?.check, values?.check, encodingType),
+        misfit: keys?.misfit ?? values?.misfit,
+      };
     },
     completeWith: adapters.some(({ completeWith }) => completeWith !== undefined)
       ? onHalves((half, registered) => adapterOf(half)?.completeWith?.(registered) ?? half)
       : undefined,
   });
+}
+
+function pairCheck(
+  checkKey: PayloadCheck | undefined,
+  checkValue: PayloadCheck | undefined,
+  encodingType: KeyValueEncodingType,
+): PayloadCheck {
+  return (payload, messageKey) => {
+    const { key, value } =
+      encodingType === "SEPARATED"
+        ? { key: messageKey === undefined ? null : Buffer.from(messageKey, "base64"), value: payload }
+        : payload === null
+          ? { key: null, value: null }
+          : unpackKeyValue(payload);
+    inHalf("key", () => checkKey?.(key));
+    inHalf("value", () => checkValue?.(value));
+  };
 }
 
 function halvesOf(info: SchemaInfo): KeyValueSchema | undefined {

@@ -1,15 +1,9 @@
 import type { KeyValueEncodingType, SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
-import {
-  InvalidValueError,
-  invalidOption,
-  packKeyValue,
-  unpackKeyValue,
-  unpackKeyValueSchema,
-  type ValueIssue,
-} from "@pulsewire/protocol/internal";
+import { invalidOption, packKeyValue, unpackKeyValue, unpackKeyValueSchema } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { expectedSchema, isSchema } from "./is-schema.ts";
 import { halfInfo, keyValueInfo } from "./key-value-info.ts";
+import { inHalf } from "./key-value-issues.ts";
 import { isProtobuf, withoutFiller } from "./protobuf/filler.ts";
 import type { Schema } from "./schema.ts";
 import { markUndescribed, whyUndescribed } from "./undescribed-validator.ts";
@@ -77,13 +71,7 @@ export function keyValueSchema<K, V>(
 }
 
 function encodePart<T>(name: "key" | "value", schema: Schema<T>, part: T | null): Uint8Array | null {
-  try {
-    return part === null ? null : schema.encode(part);
-  } catch (error) {
-    if (!(error instanceof InvalidValueError)) throw error;
-    const inPart = ({ message, path }: ValueIssue): ValueIssue => ({ message, path: [name, ...path] });
-    throw new InvalidValueError(error.message, error.firstIssues.map(inPart), () => error.issues.map(inPart));
-  }
+  return part === null ? null : inHalf(name, () => schema.encode(part));
 }
 
 export function keyValueDecoder<K, V>(

@@ -2,21 +2,23 @@ import type { SchemaInfo } from "@pulsewire/protocol";
 import { isSameDefinition } from "@pulsewire/protocol/internal";
 import { hasCode } from "../util/has-code.ts";
 import { autoConsume } from "./auto/auto-consume.ts";
-import { keepingOtherSchema } from "./other-clients-schema.ts";
+import { joinOtherSchema } from "./other-clients-schema.ts";
 import { warnIfUnreadable } from "./recheck-schema.ts";
 import { requestAfterRejection } from "./request-after-rejection.ts";
-import { adapterOf, type InfoWithFallback } from "./schema-adapter.ts";
-import { type FirstForm, firstForm, otherForms } from "./schema-forms.ts";
+import { adapterOf, type InfoWithFallback, type PayloadCheck } from "./schema-adapter.ts";
+import { firstForm, otherForms } from "./schema-forms.ts";
 import { findVersion, type SchemaTarget } from "./topic-versions.ts";
 
 /**
  * Sends a request that declares a schema. If the broker rejects it, tries other forms that describe the same messages.
  * The broker checks each of them.
+ *
+ * @param request gets a check if the form is only right for the values that pass it
  */
 export function registerSchema<I extends InfoWithFallback | undefined, R>(
   info: I,
   target: SchemaTarget,
-  request: (info: NoInfer<I> | SchemaInfo) => Promise<R>,
+  request: (info: NoInfer<I> | SchemaInfo, check?: PayloadCheck) => Promise<R>,
   isProducer = true,
 ): Promise<R> {
   if (info === undefined || (info.fallback ?? adapterOf(info)) === undefined) return request(info);
@@ -26,20 +28,31 @@ export function registerSchema<I extends InfoWithFallback | undefined, R>(
 async function tryForms<R>(
   info: InfoWithFallback,
   target: SchemaTarget,
-  request: (info: SchemaInfo) => Promise<R>,
+  request: (info: SchemaInfo, check?: PayloadCheck) => Promise<R>,
   isProducer: boolean,
 ): Promise<R> {
-  const choose = async (): Promise<FirstForm> => (isProducer ? firstForm(info, target) : { form: info });
-  const guarded = ({ other }: FirstForm): typeof request =>
-    other === undefined ? request : keepingOtherSchema(info, other, target, request);
-  const chosen = target.preferred === undefined ? await choose() : { form: target.preferred };
-  const first = chosen.form;
-  let declare = guarded(chosen);
+  const { preferred, accepted } = target;
+  const adapter = isProducer ? adapterOf(info) : undefined;
+  const inspect = async () => {
+    const latest = adapter?.releasedForm && (await findVersion(target));
+    return { latest, joined: latest && (await joinOtherSchema(info, latest, target)) };
+  };
+  // Also after a reconnect, because another client may have registered its schema since.
+  const { latest, joined } = (preferred === undefined && (await inspect())) || {};
+  if (joined !== undefined) return request(joined.form, joined.check);
+  // An older version can come from another client too.
+  const declare = (form: SchemaInfo): Promise<R> =>
+    request(form, form === info ? undefined : adapter?.join?.(form)?.check);
+  const first = preferred ?? accepted ?? (latest === undefined ? info : await firstForm(info, latest, target));
   try {
     return await declare(first);
   } catch (refusal) {
     if (!hasCode(refusal, "INCOMPATIBLE_SCHEMA")) throw refusal;
-    if (target.preferred !== undefined) declare = guarded(await choose());
+    const { joined } = await inspect();
+    if (joined !== undefined) {
+      if (preferred !== undefined) throw refusal;
+      return requestAfterRejection(() => request(joined.form, joined.check));
+    }
     const tried = [first];
     for await (const form of otherForms(info, target, refusal, isProducer)) {
       if (tried.some((other) => isSameDefinition(form, other))) continue;

@@ -1,11 +1,10 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import { isSameDefinition } from "@pulsewire/protocol/internal";
+import type { AvroFit } from "./shape/fit-to-avro.ts";
 
 export interface InfoWithFallback extends SchemaInfo {
   /** The definition that earlier releases registered for the same payloads. */
   readonly fallback?: InfoWithFallback | undefined;
-  /** Set by {@link forCopies}. */
-  readonly isForCopies?: true;
 }
 
 /**
@@ -56,6 +55,27 @@ export type Fit =
       readonly doubt?: string | undefined;
     };
 
+/**
+ * Throws if an encoded value does not fit another client's schema.
+ *
+ * @param payload null for a null value
+ * @param key a binary key, as Base64
+ */
+export type PayloadCheck = (payload: Uint8Array | null, key?: string) => void;
+
+export interface Declaration {
+  readonly form: SchemaInfo;
+  /** Undefined if every value of the validator fits. */
+  readonly check: PayloadCheck | undefined;
+}
+
+/** The reason why a validator cannot write to a schema at all. */
+export type Misfit = Extract<AvroFit, { readonly problem: string }>;
+
+export interface Joined extends Declaration {
+  readonly misfit: Misfit | undefined;
+}
+
 /** Fits a declaration to a topic's schema, in the parts that the user did not choose. */
 export interface SchemaAdapter {
   /** What earlier releases declare. Only set if the declaration is derived from a validator. */
@@ -66,8 +86,8 @@ export interface SchemaAdapter {
   alignWith(registered: SchemaInfo): SchemaInfo | undefined;
   /** Repeats the broker's check on what a validator really writes and accepts. Returns undefined if it cannot. */
   fitTo?(registered: SchemaInfo, check: Check): Fit | undefined;
-  /** Names the first field that a validator has and a compatible schema lacks, such as `field "note"`. */
-  findFieldMissingFrom?(registered: SchemaInfo): string | undefined;
+  /** Returns how a producer writes to a registered schema. Returns undefined if a validator derived that schema. */
+  join?(registered: SchemaInfo): Joined | undefined;
   /** Returns a consumer's declaration, with its untyped parts taken from a registered schema. Only set if it has any. */
   readonly completeWith?: ((registered: SchemaInfo) => SchemaInfo) | undefined;
 }
@@ -78,12 +98,6 @@ const ADAPTER = Symbol.for("pulsewire.schemaAdapter");
 /** The property is not enumerable, because users compare and copy a schema's `info` as plain data. */
 export function withAdapter<I extends SchemaInfo>(info: I, adapter: SchemaAdapter): I {
   return Object.defineProperty({ ...info }, ADAPTER, { value: adapter });
-}
-
-/** Marks a consumer's schema as the label of its retries and dead letters, whose topics mix schemas by design. */
-export function forCopies(info: SchemaInfo): InfoWithFallback {
-  const adapter = adapterOf(info);
-  return adapter === undefined ? info : withAdapter({ ...info, isForCopies: true }, adapter);
 }
 
 export function adapterOf(info: SchemaInfo | undefined): SchemaAdapter | undefined {

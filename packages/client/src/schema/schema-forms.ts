@@ -3,40 +3,24 @@ import type { SchemaInfo } from "@pulsewire/protocol";
 import { isSameDefinition } from "@pulsewire/protocol/internal";
 import type { PulsarError } from "../errors.ts";
 import type { TopicSchema } from "../lookup/lookup-service.ts";
-import { isProbe, type OtherSchema } from "./other-clients-schema.ts";
 import { recheck } from "./recheck-schema.ts";
 import { adapterOf, alignWith, type InfoWithFallback, type Likeness, matches } from "./schema-adapter.ts";
 import { warnOfMismatch } from "./schema-warnings.ts";
 import { findVersion, type SchemaTarget, versionsFrom } from "./topic-versions.ts";
 
-export interface FirstForm {
-  readonly form: SchemaInfo;
-  /** Only set if no version matches, and the latest is not derived from a validator. */
-  readonly other?: OtherSchema | undefined;
-}
-
 /**
  * Returns what a producer declares first. Brokers check everything against the latest version, so a producer must not
- * register an older version again in another form, or replace another client's schema without need.
+ * register an older version again in another form.
  */
-export async function firstForm(info: SchemaInfo, target: SchemaTarget): Promise<FirstForm> {
-  const adapter = adapterOf(info);
-  const latest = adapter?.releasedForm && (await findVersion(target));
-  if (latest === undefined) return { form: info };
-  const versions: SchemaInfo[] = [];
+export async function firstForm(info: SchemaInfo, latest: TopicSchema, target: SchemaTarget): Promise<SchemaInfo> {
   for await (const registered of versionsFrom(latest, target)) {
-    if (isSameDefinition(info, registered)) return { form: info };
-    if (matches(info, registered, "foreign")) return { form: registered };
-    if (matches(info, registered, "shape") || matches(info, registered, "avro")) {
-      const gainsShape = registered === latest.info && !matches(info, registered, "other client");
-      return { form: gainsShape ? info : registered };
-    }
-    if (!isProbe(registered)) versions.push(registered);
+    if (isSameDefinition(info, registered)) return info;
+    if (matches(info, registered, "foreign")) return registered;
+    // The latest version may gain the shape that an earlier release omitted.
+    if (matches(info, registered, "shape") || matches(info, registered, "avro"))
+      return registered === latest.info ? info : registered;
   }
-  const [newest, ...older] = versions;
-  const isOther = (version: SchemaInfo): boolean => matches(info, version, "other client");
-  if (newest === undefined || !isOther(newest)) return { form: info };
-  return { form: info, other: { versions: [newest, ...older], isKept: older.every(isOther) } };
+  return info;
 }
 
 /**

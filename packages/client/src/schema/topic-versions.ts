@@ -6,10 +6,10 @@ import type { LookupService, TopicSchema } from "../lookup/lookup-service.ts";
 export interface SchemaTarget {
   readonly topic: string;
   readonly lookup: Pick<LookupService, "schema">;
-  /** The form to declare first, such as the one that the topic accepted before a reconnect. */
+  /** A form that an administrator has chosen. It is declared first, and may replace any schema. */
   readonly preferred?: SchemaInfo | undefined;
-  /** Returns the topic's compatibility strategy. Only the admin API can read it. */
-  readonly strategy?: (() => Promise<string | undefined>) | undefined;
+  /** The form that the topic accepted before a reconnect. */
+  readonly accepted?: SchemaInfo | undefined;
   readonly logger?: Logger | undefined;
   readonly signal?: AbortSignal | undefined;
 }

@@ -33,10 +33,8 @@ const pair = (key: z.ZodType) => keyValueInfo(object({ key }), object({}), "INLI
 
 it.each<[string, SchemaInfo, SchemaInfo, string | undefined]>([
   ["a required field of Java", java, object({ id: text, cents: z.int() }), undefined],
-  ["a fraction for Java's int", java, object({ id: text, cents: z.number() }), "number cannot be read as integer"],
   ["a required field of Python", python, object({ id: text }), undefined],
   ["an optional field of Python", python, object({ id: text.optional() }), undefined],
-  ["a dropped field of Python", python, object({ cents: z.int() }), '"id" was added or removed'],
   ["a record as an object", infoOf(z.record(text, text)), object({ id: text }), '"id" may be missing'],
   ["an object as a record", infoOf(z.looseObject({})), infoOf(z.record(text, text)), "object cannot be read as map"],
   ["the key of a pair", pair(text), pair(z.int()), '"key" changed its type'],
@@ -47,22 +45,31 @@ it.each<[string, SchemaInfo, SchemaInfo, string | undefined]>([
   );
 });
 
-it("keeps another client's schema, even if the validator adds a field", async () => {
-  const declared = (info: SchemaInfo) =>
-    registerSchema(
-      info,
+it("declares another client's schema, even if the broker would accept the validator's", async () => {
+  const own = object({ cents: z.number() });
+  expect(
+    await registerSchema(
+      own,
       topicWith(() => java),
       async (form) => form,
-    );
-  expect(await declared(object({ id: text.nullish(), cents: z.int() }))).toBe(java);
-  expect(await declared(object({ id: text.nullish(), cents: z.int(), tip: text.optional() }))).toBe(java);
+    ),
+  ).toBe(java);
 });
 
-it("keeps another client's schema after a reconnect at which the accepted form is refused", async () => {
-  const preferred = object({ cents: text });
-  const request = async (form: SchemaInfo) => (form === preferred ? Promise.reject(refusal("BACKWARD")) : form);
-  const own = object({ id: text.nullish(), cents: z.int(), tip: text.optional() });
-  expect(await registerSchema(own, { ...topicWith(() => java), preferred }, request)).toBe(java);
+it("keeps another client's schema that was registered after the lookup", async () => {
+  let latest = object({ cents: text });
+  const request = async (form: SchemaInfo) => {
+    if (latest === java) return form;
+    latest = java;
+    throw refusal("BACKWARD");
+  };
+  expect(
+    await registerSchema(
+      object({ cents: z.number() }),
+      topicWith(() => latest),
+      request,
+    ),
+  ).toBe(java);
 });
 
 it("checks again if another producer registers a version meanwhile", async () => {

@@ -1,6 +1,6 @@
 import { consumerTopics, producerTopics } from "@pulsewire/admin";
 import { applyChanges, planCluster, readCluster } from "@pulsewire/admin/internal";
-import { Schema } from "@pulsewire/client";
+import { type Producer, Schema } from "@pulsewire/client";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { PulsarWebSocketClient } from "@pulsewire/websocket";
@@ -25,8 +25,12 @@ const same = { name: z.string().nullish(), value: z.int().nullish() };
 const added = z.object({ ...same, note: z.string().optional() });
 const widened = z.object({ ...same, value: z.number().nullish() });
 const retyped = z.object({ ...same, value: z.string().nullish() });
-const UNREGISTERED = expect.stringMatching(/field "note" is sent .* not registered.*avroDefinition.*is intended/);
-const REPLACED = expect.stringMatching(/replaces the latest schema.*avroDefinition/);
+const FURTHER_FIELD = { code: "INCOMPATIBLE_SCHEMA", message: expect.stringMatching(/field "note".*avroDefinition/) };
+const MISFIT = {
+  code: "SCHEMA_SERIALIZATION",
+  message: expect.stringMatching(/does not fit the schema.*value must be/),
+};
+const withFields = (...fields: object[]) => Schema.json<object>({ definition: { ...definition, fields } });
 const refusal = (topic: string) => ({
   code: "INCOMPATIBLE_SCHEMA",
   message: expect.stringContaining(`so run "pulsewire schemas generate ${topic}"`),
@@ -36,6 +40,14 @@ async function setPolicy({ admin, namespace }: Context, name: string, body: unkn
   const path = `/admin/v2/namespaces/${namespace}/${name}`;
   await admin.request(name === "isAllowAutoUpdateSchema" ? "POST" : "PUT", path, { body });
   await eventually(async () => expect(await admin.request("GET", path)).toBe(body));
+}
+
+async function reconnect({ admin }: Context, producer: Producer<unknown>): Promise<void> {
+  const ready = new Promise<void>((resolve) =>
+    producer.on("stateChange", ({ state }) => state === "ready" && resolve()),
+  );
+  await admin.topics.unload(producer.topic);
+  await ready;
 }
 
 async function setUp(context: Context, strategy: string) {
@@ -51,80 +63,169 @@ async function setUp(context: Context, strategy: string) {
       await client.createProducer({ topic: name, schema });
       return defineTopic({ name, validator });
     },
+    /** Connects as the owner's consumer, which the broker checks against the latest version. */
+    listen: ({ name }: { name: string }) =>
+      client.subscribe({ topic: name, subscription: "owner", subscriptionType: "Shared", schema: java }),
     versionsOf: async ({ name }: { name: string }) => (await context.admin.schemas.getAllSchemas(name)).length,
   };
 }
 
 onEachBroker("a definition beside another client's schema", (behaviour) => {
-  for (const strategy of ["BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FULL", "ALWAYS_COMPATIBLE"]) {
-    behaviour(`adds a field without a new version under ${strategy}`, async (context) => {
-      const { client, join, versionsOf, warnings } = await setUp(context, strategy);
-      const topic = await join(added);
-      const producer = await client.createProducer({ topic });
-      const consumer = await client.subscribe({ topic, subscription: "node" });
-      await client.subscribe({ topic: topic.name, subscription: "owner", schema: java });
-      await producer.send({ value: { value: 1, note: "new" } });
-      expect((await consumer.receive()).value).toEqual({ value: 1, note: "new" });
-      expect([await versionsOf(topic), warnings]).toEqual([1, [UNREGISTERED]]);
-    });
-  }
-
-  behaviour("warns once of an unregistered field, and registers it once it is pinned", async (context) => {
-    const { admin, topic: name } = context;
-    const { client, versionsOf, warnings } = await setUp(context, "FULL");
-    await admin.topics.createPartitionedTopic(name, 2);
-    await admin.schemas.createSchema(name, java);
-    const withNote = { ...definition, fields: [...definition.fields, nullable("note", "string")] };
-    const versions = [];
-    for (const avroDefinition of [undefined, undefined, definition, withNote]) {
-      await client.createProducer({ topic: defineTopic({ name, validator: added, avroDefinition }) });
-      versions.push(await versionsOf({ name }));
-    }
-    expect([versions, warnings]).toEqual([[1, 1, 1, 2], [UNREGISTERED]]);
-  });
-
-  behaviour("declares that schema under BACKWARD, and warns of a wider field", async (context) => {
-    const { client, join, versionsOf, warnings } = await setUp(context, "BACKWARD");
-    const topic = await join(widened);
-    await client.createProducer({ topic });
-    await client.subscribe({ topic, subscription: "node" });
-    await client.subscribe({ topic: topic.name, subscription: "owner", schema: java });
-    expect(await versionsOf(topic)).toBe(1);
-    expect(warnings).toEqual([
-      expect.stringMatching(/field "value" .*number cannot be read as integer.*schemas generate/),
-    ]);
-
-    const other = await join(retyped);
-    await expect(client.createProducer({ topic: other })).rejects.toMatchObject(refusal(other.name));
-  });
-
-  behaviour("declares that schema for a half of a pair", async (context) => {
-    const { client, join, versionsOf, warnings } = await setUp(context, "BACKWARD");
-    for (const validator of [added, widened]) {
-      const { name } = await join(validator, Schema.keyValue(Schema.string, java) as never);
-      await client.createProducer({ topic: name, schema: Schema.keyValue(Schema.string, Schema.json({ validator })) });
-      expect(await versionsOf({ name })).toBe(1);
-    }
-    expect(warnings).toEqual([UNREGISTERED, expect.stringContaining("does not fit the schema of")]);
-  });
-
-  for (const strategy of ["FULL", "FORWARD"]) {
-    behaviour(`is refused with a wider field under ${strategy}`, async (context) => {
-      const { client, join, versionsOf, warnings } = await setUp(context, strategy);
+  const strategies = ["BACKWARD", "FORWARD", "FULL"].flatMap((name) => [name, `${name}_TRANSITIVE`]);
+  for (const strategy of [...strategies, "ALWAYS_COMPATIBLE", "ALWAYS_INCOMPATIBLE"]) {
+    behaviour(`keeps that schema and stores only values that fit it under ${strategy}`, async (context) => {
+      const { client, join, listen, versionsOf, warnings } = await setUp(context, strategy);
       const topic = await join(widened);
-      await expect(client.createProducer({ topic })).rejects.toMatchObject(refusal(topic.name));
+      const producerOf = (validator: z.ZodObject) =>
+        client.createProducer({ topic: defineTopic({ name: topic.name, validator }) });
+      await expect(producerOf(added)).rejects.toMatchObject(FURTHER_FIELD);
+      await expect(producerOf(added.required())).rejects.toMatchObject(FURTHER_FIELD);
+      await expect(producerOf(retyped)).rejects.toMatchObject(refusal(topic.name));
+      await producerOf(z.object({ name: z.string() }));
+
+      const reader = await client.subscribe({ topic: topic.name, subscription: "raw" });
+      const producer = await client.createProducer({ topic });
+      for (const value of [1.5, 2 ** 31])
+        await expect(producer.send({ value: { value } })).rejects.toMatchObject(MISFIT);
+      await producer.send({ value: { value: 1 } });
+      expect(String((await reader.receive()).data)).toBe('{"value":1}');
+      // That strategy refuses every consumer with a schema.
+      if (strategy !== "ALWAYS_INCOMPATIBLE") await listen(topic);
       expect([await versionsOf(topic), warnings]).toEqual([1, []]);
     });
   }
 
-  behaviour("registers a required field under FORWARD, which its own consumers need", async (context) => {
-    const { client, join } = await setUp(context, "FORWARD");
-    const texts = Schema.json({ definition: { ...definition, fields: [nullable("name", "string")] } });
-    const topic = await join(z.object({ name: z.string().nullish(), note: z.string() }), texts as never);
-    await client.createProducer({ topic });
-    await client.subscribe({ topic, subscription: "node" });
-    await client.subscribe({ topic: topic.name, subscription: "owner", schema: texts });
+  behaviour("sends a further field once it is pinned, and lets a consumer have it", async (context) => {
+    const { admin, topic: name } = context;
+    const { client, versionsOf, warnings } = await setUp(context, "FULL");
+    await admin.topics.createPartitionedTopic(name, 2);
+    await admin.schemas.createSchema(name, java);
+    const topic = defineTopic({ name, validator: added });
+    await expect(client.createProducer({ topic })).rejects.toMatchObject(FURTHER_FIELD);
+    await expect(admin.schemas.registerDefinition(topic)).rejects.toMatchObject({ ...FURTHER_FIELD, code: "CONFLICT" });
+    const consumer = await client.subscribe({ topic, subscription: "node" });
+    const withNote = { ...definition, fields: [...definition.fields, nullable("note", "string")] };
+    const versions = [];
+    for (const avroDefinition of [definition, withNote]) {
+      const producer = await client.createProducer({ topic: defineTopic({ name, validator: added, avroDefinition }) });
+      await producer.send({ value: { note: "new" } });
+      expect((await consumer.receive()).value).toEqual({ note: "new" });
+      versions.push(await versionsOf({ name }));
+    }
+    expect([versions, warnings]).toEqual([[1, 2], []]);
   });
+
+  for (const encoding of ["INLINE", "SEPARATED"] as const) {
+    behaviour(`checks both halves of a pair that is ${encoding}`, async (context) => {
+      const { client, join, versionsOf } = await setUp(context, "BACKWARD");
+      const { name } = await join(widened, Schema.keyValue(java, java, encoding) as never);
+      const producerOf = (validator: z.ZodObject) => {
+        const half = Schema.json({ validator });
+        return client.createProducer({ topic: name, schema: Schema.keyValue(half, half, encoding) });
+      };
+      await expect(producerOf(added)).rejects.toMatchObject(FURTHER_FIELD);
+      const producer = await producerOf(widened);
+      for (const half of ["key", "value"]) {
+        const sent = producer.send({ value: { key: null, value: null, [half]: { value: 1.5 } } });
+        await expect(sent).rejects.toMatchObject({ ...MISFIT, cause: { issues: [{ path: [half, "value"] }] } });
+      }
+      await producer.send({ value: { key: { value: 1 }, value: null } });
+      expect(await versionsOf({ name })).toBe(1);
+    });
+  }
+
+  behaviour("checks a message's own schema, and a partition that starts lazily", async (context) => {
+    const { admin, connect, topic } = context;
+    await admin.topics.createPartitionedTopic(topic, 3);
+    await admin.schemas.createSchema(topic, java);
+    const schema = Schema.json({ validator: widened });
+    const client = connect();
+    const lazy = await client.createProducer({ topic, schema, lazyStartPartitionedProducers: true });
+    for (const key of "abcdef") await expect(lazy.send({ key, value: { value: 1.5 } })).rejects.toMatchObject(MISFIT);
+    await lazy.send({ value: null });
+    await lazy.send({ value: Buffer.from("no JSON"), schema: Schema.bytes });
+
+    const producer = await client.createProducer({ topic, schema: java });
+    await expect(producer.send({ schema, value: { value: 1.5 } })).rejects.toMatchObject(MISFIT);
+    await producer.send({ schema, value: { value: 1 } });
+    const further = producer.send({ schema: Schema.json({ validator: added }), value: {} });
+    await expect(further).rejects.toMatchObject(FURTHER_FIELD);
+  });
+
+  behaviour("keeps a transaction with such a value from committing", async (context) => {
+    const { client, join } = await setUp(context, "FULL");
+    const producer = await client.createProducer({ topic: await join(widened) });
+    const transaction = await client.newTransaction();
+    await expect(producer.send({ value: { value: 1.5 } }, { transaction })).rejects.toMatchObject(MISFIT);
+    await expect(transaction.commit()).rejects.toMatchObject({ code: "TRANSACTION_HAS_OPERATION_FAILED" });
+  });
+
+  behaviour("follows the owner's new version at a reconnect, unless that lacks a field", async (context) => {
+    const { client, join, versionsOf } = await setUp(context, "BACKWARD");
+    const topic = await join(widened);
+    const producer = await client.createProducer({ topic });
+    const send = (value: number) => producer.send({ value: { value } });
+    const register = async (...fields: object[]) => {
+      await context.admin.schemas.createSchema(topic.name, withFields(...fields));
+      await reconnect(context, producer);
+    };
+    await register(nullable("name", "string"), nullable("value", "long"));
+    await send(2 ** 31);
+    await expect(send(1.5)).rejects.toMatchObject(MISFIT);
+    await register(nullable("value", "double"));
+    await expect(send(1.5)).rejects.toMatchObject(MISFIT);
+    expect(await versionsOf(topic)).toBe(3);
+  });
+
+  behaviour("does not register its schema again if the owner's has replaced it meanwhile", async (context) => {
+    const { admin, topic: name } = context;
+    const { client, listen } = await setUp(context, "BACKWARD");
+    const producer = await client.createProducer({ topic: defineTopic({ name, validator: widened }) });
+    await admin.schemas.deleteSchema(name);
+    await admin.schemas.createSchema(name, java);
+    await reconnect(context, producer);
+    await expect(producer.send({ value: { value: 1.5 } })).rejects.toMatchObject(MISFIT);
+    await listen({ name });
+  });
+
+  behaviour("ignores the version with the probe field of 0.2.0", async (context) => {
+    const { client, join, versionsOf } = await setUp(context, "ALWAYS_COMPATIBLE");
+    const topic = await join(widened);
+    const probe = { name: "pulsewire_strategy_probe", type: "null" };
+    const fields = [nullable("name", "string"), nullable("value", "double"), probe];
+    await context.admin.schemas.createSchema(
+      topic.name,
+      Schema.json({ definition: { type: "record", name: "Value", fields } }),
+    );
+    const producer = await client.createProducer({ topic });
+    await expect(producer.send({ value: { value: 1.5 } })).rejects.toMatchObject(MISFIT);
+    expect(await versionsOf(topic)).toBe(2);
+  });
+
+  for (const [what, validator] of Object.entries({
+    value: widened,
+    field: widened.extend(added.pick({ note: true }).shape),
+  })) {
+    behaviour(`stores retries and dead letters with a ${what} that their topics' schema lacks`, async (context) => {
+      const { admin, connect, newTopic, topic: name } = context;
+      const client = connect({ logger: { ...silentLogger } });
+      const topics = { deadLetterTopic: newTopic(), retryLetterTopic: newTopic() };
+      for (const each of Object.values(topics)) await client.createProducer({ topic: each, schema: java });
+      const consumer = await client.subscribe({
+        topic: defineTopic({ name, validator }),
+        subscription: "node",
+        subscriptionType: "Shared",
+        retryEnable: true,
+        deadLetterPolicy: { maxRedeliverCount: 1, ...topics },
+      });
+      const dead = await client.subscribe({ topic: topics.deadLetterTopic, subscription: "dead" });
+      // A message without a schema is copied with the consumer's.
+      await (await client.createProducer({ topic: name })).send({ value: Buffer.from('{"value":1.5}') });
+      for (const _ of [1, 2]) await consumer.reconsumeLater(await consumer.receive(), 1);
+      expect(String((await dead.receive()).data)).toBe('{"value":1.5}');
+      for (const each of Object.values(topics)) expect(await admin.schemas.getAllSchemas(each)).toHaveLength(1);
+    });
+  }
 
   behaviour("declares a Python schema that only its missing properties reveal", async (context) => {
     const { client, join, versionsOf } = await setUp(context, "BACKWARD");
@@ -138,46 +239,41 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     }
   });
 
-  behaviour("is refused under BACKWARD_TRANSITIVE if it cannot read an older version", async (context) => {
-    const { client, join } = await setUp(context, "BACKWARD_TRANSITIVE");
-    const first = Schema.json({
-      definition: { ...definition, fields: [...definition.fields, nullable("note", "boolean")] },
+  for (const strategy of ["BACKWARD", "FULL", "ALWAYS_COMPATIBLE"]) {
+    behaviour(`keeps the owner's schema on a repaired topic under ${strategy}`, async (context) => {
+      const { admin, topic: name } = context;
+      const { client, listen, versionsOf, warnings } = await setUp(context, "ALWAYS_COMPATIBLE");
+      const first = widened.extend({ tip: z.int().optional() });
+      await admin.schemas.createSchema(name, Schema.json({ validator: first }));
+      await admin.schemas.createSchema(name, java);
+      await setPolicy(context, "schemaCompatibilityStrategy", strategy);
+      const producerOf = (validator: z.ZodObject) => client.createProducer({ topic: defineTopic({ name, validator }) });
+      await expect(producerOf(added)).rejects.toMatchObject(FURTHER_FIELD);
+      for (const validator of [first, widened]) {
+        const producer = await producerOf(validator);
+        await expect(producer.send({ value: { value: 1.5 } })).rejects.toMatchObject(MISFIT);
+        await producer.send({ value: { value: 1, tip: 2 } });
+      }
+      await listen({ name });
+      expect([await versionsOf({ name }), warnings]).toEqual([2, []]);
     });
-    const topic = await join(widened.extend({ note: z.string().optional() }), first as never);
-    await client.createProducer({ topic: topic.name, schema: java });
-    await expect(client.createProducer({ topic })).rejects.toMatchObject({ code: "INCOMPATIBLE_SCHEMA" });
-  });
+  }
 
-  behaviour(
-    "registers one version for a wider field under ALWAYS_COMPATIBLE, but apply registers none",
-    async (context) => {
-      const { client, join, versionsOf } = await setUp(context, "ALWAYS_COMPATIBLE");
-      const topic = await join(widened);
-      const plan = await planCluster(context.admin, await readCluster({ api: producerTopics({ topic }) }), {});
-      expect([...plan.changes, ...plan.problems].filter(({ kind }) => kind === "schema")).toEqual([]);
-      for (const _ of [1, 2]) await client.createProducer({ topic });
-      await client.subscribe({ topic: topic.name, subscription: "owner", schema: java });
-      expect(await versionsOf(topic)).toBe(2);
-    },
-  );
-
-  behaviour("still evolves a topic that has a version from a validator before another client's", async (context) => {
-    const { client, versionsOf, warnings } = await setUp(context, "BACKWARD");
-    const topic = defineTopic({ name: context.topic, validator: added });
-    await client.createProducer({ topic: defineTopic({ name: topic.name, validator: z.object({ name: same.name }) }) });
-    await client.createProducer({ topic: topic.name, schema: java });
-    await client.createProducer({ topic });
-    expect([await versionsOf(topic), warnings]).toEqual([3, [REPLACED]]);
-  });
-
-  behaviour("warns of an unregistered field on such a topic if FULL keeps its schema", async (context) => {
-    const { admin, topic: name } = context;
-    const { client, versionsOf, warnings } = await setUp(context, "ALWAYS_COMPATIBLE");
-    await admin.schemas.createSchema(name, Schema.json({ validator: z.object(same) }));
-    await admin.schemas.createSchema(name, java);
-    await setPolicy(context, "schemaCompatibilityStrategy", "FULL");
-    await client.createProducer({ topic: defineTopic({ name, validator: added }) });
-    expect([await versionsOf({ name }), warnings]).toEqual([2, [UNREGISTERED]]);
+  behaviour("makes plan report a further field, and a consumer that cannot read the schema", async (context) => {
+    const { join } = await setUp(context, "BACKWARD");
+    const [further, narrow] = [
+      await join(added),
+      await join(z.object(same), withFields(nullable("name", "string"), nullable("value", "double")) as never),
+    ];
+    const problemsOf = async (...api: ReturnType<typeof consumerTopics>[]) =>
+      (await planCluster(context.admin, await readCluster({ api }), {})).problems.flatMap(({ kind, text }) =>
+        kind === "schema" ? text : [],
+      );
+    expect(await problemsOf(producerTopics({ topic: further }))).toEqual([FURTHER_FIELD.message]);
+    expect(await problemsOf(producerTopics({ topic: narrow }))).toEqual([]);
+    expect(
+      await problemsOf(producerTopics({ topic: narrow }), consumerTopics({ topic: narrow, subscription: "s" })),
+    ).toEqual([expect.stringContaining('field "value"')]);
   });
 
   behaviour("repairs a replaced schema once the topic's schemas are deleted", async (context) => {
@@ -205,7 +301,7 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
   behaviour("connects after apply where only administrators register schemas", async (context) => {
     const { admin } = context;
     const { client, join, versionsOf } = await setUp(context, "BACKWARD");
-    const topics = [await join(added), await join(widened)];
+    const topics = [await join(z.object(same)), await join(widened)];
     await setPolicy(context, "isAllowAutoUpdateSchema", false);
     const needs = await readCluster({ api: topics.map((topic) => producerTopics({ topic })) });
     const plan = await planCluster(admin, needs, {});
@@ -213,7 +309,6 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     expect(
       plan.warnings?.filter((text) => /lock other clients out; run "pulsewire schemas generate/.test(text)),
     ).toHaveLength(2);
-    expect(plan.warnings?.filter((text) => text.includes('field "value"'))).toHaveLength(1);
     await applyChanges(
       admin,
       needs,

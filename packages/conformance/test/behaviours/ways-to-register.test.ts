@@ -33,7 +33,7 @@ const javaClass = (...strings: string[]) => ({
 });
 const owner = Schema.json<object>({ definition: javaClass() });
 /** BACKWARD would register this, and then refuse the owner's consumers, because its integer is a long. */
-const validator = z.object({ quantity: z.int(), note: z.string().optional() });
+const validator = z.object({ quantity: z.int() });
 const schema = Schema.json({ validator });
 const value = { quantity: 1 };
 const json = JSON.stringify(value);
@@ -89,7 +89,7 @@ function setUp(context: CliContext, subscription: string) {
 
 type Way = (parts: ReturnType<typeof setUp>) => Promise<unknown>;
 
-/** These keep the owner's schema, and warn that the validator's `note` is not registered. */
+/** These declare the owner's schema. */
 const WRITERS: Record<string, Way> = {
   "a producer with a definition": ({ client, topic }) => client.createProducer({ topic }),
   "a producer with a schema": ({ client, name }) => client.createProducer({ topic: name, schema }),
@@ -124,7 +124,7 @@ const WRITERS: Record<string, Way> = {
     closing(new PulsarAdmin({ serviceUrl: context.broker.adminUrl, logger })).schemas.registerDefinition(topic),
 };
 
-/** These keep the owner's schema, and have nothing to warn of. */
+/** These register nothing. */
 const OTHERS: Record<string, Way> = {
   "a consumer": ({ client, subscribing }) => client.subscribe(subscribing),
   "a reader": ({ client, topic }) => client.createReader({ topic, startMessageId: "latest" }),
@@ -196,7 +196,7 @@ onEachBroker("the paths that can register a schema", (behaviour) => {
     await context.connect().createProducer({ topic, schema: owner });
     const countVersions = async (): Promise<number> => (await admin.schemas.getAllSchemas(topic)).length;
     const groups = [
-      [WRITERS, { added: 0, warnings: [expect.stringMatching(/field "note" is sent .* not registered/)] }],
+      [WRITERS, { added: 0, warnings: [] }],
       [OTHERS, { added: 0, warnings: [] }],
       [EXPLICIT, { added: 1, warnings: [] }],
     ] as const;

@@ -57,24 +57,32 @@ for (const { name } of inject("peers")) {
 
     if (name !== "java") return;
     for (const owner of ["a definition", "the peer"]) {
-      behaviour(`the peer reads every version on a topic that ${owner} registered`, async ({ connect, topic }) => {
-        const client = connect();
-        if (owner === "the peer") await peer().produceValues(topic, "JSON", []);
-        for (const [index, validator] of versions.entries()) {
-          const producer = await client.createProducer({ topic: defineTopic({ name: topic, validator }) });
-          await producer.send({ value: ours(index) });
-        }
-        const read = (schema: string) =>
-          peer().receiveValues({ topic, subscription: schema, schema, count: versions.length, timeoutMs });
-        expect(await read("JSON")).toEqual(versions.map((_, index) => theirs(index)));
-        expect(await read("AUTO_CONSUME")).toMatchObject([
-          { host: "a", value: "0" },
-          // A definition leaves the schema of another client unchanged, so that one lists no new field.
-          { host: "a", value: "1", ...(owner === "a definition" && { unit: "ms" }) },
-          { host: "a", value: "2" },
-          { host: "a", value: "3" },
-        ]);
-      });
+      behaviour(
+        `the peer reads every version on a topic that ${owner} registered`,
+        async ({ admin, connect, topic }) => {
+          const client = connect();
+          if (owner === "the peer") await peer().produceValues(topic, "JSON", []);
+          for (const [index, validator] of versions.entries()) {
+            const create = (pinned = {}) =>
+              client.createProducer({ topic: defineTopic({ name: topic, validator, ...pinned }) });
+            const hasFurtherField = owner === "the peer" && index > 0;
+            if (hasFurtherField) await expect(create()).rejects.toThrow("avroDefinition");
+            const stored = hasFurtherField && (await admin.schemas.getSchemaInfo(topic)).schemaData;
+            const producer = await create(stored ? { avroDefinition: Buffer.from(stored).toString() } : {});
+            await producer.send({ value: ours(index) });
+          }
+          const read = (schema: string) =>
+            peer().receiveValues({ topic, subscription: schema, schema, count: versions.length, timeoutMs });
+          expect(await read("JSON")).toEqual(versions.map((_, index) => theirs(index)));
+          expect(await read("AUTO_CONSUME")).toMatchObject([
+            { host: "a", value: "0" },
+            // A pinned definition leaves the peer's schema unchanged, so that one lists no new field.
+            { host: "a", value: "1", ...(owner === "a definition" && { unit: "ms" }) },
+            { host: "a", value: "2" },
+            { host: "a", value: "3" },
+          ]);
+        },
+      );
     }
   });
 }

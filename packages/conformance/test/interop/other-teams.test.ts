@@ -143,11 +143,13 @@ onEachBroker("another team's topic", (declare, broker) => {
     const validator = z.object({
       name: z.string().nullish(),
       value: z.number().nullish(),
-      note: z.string().optional(),
     });
     const producer = await connect(quiet).createProducer({ topic: defineTopic({ name: topic, validator }) });
     await admin.topics.unload(topic);
-    await producer.send({ value: { name: "unloaded", value: 1, note: "new" } });
+    // Java would read these as 1, and not at all.
+    for (const value of [1.5, 2 ** 31])
+      await expect(producer.send({ value: { value } })).rejects.toMatchObject({ code: "SCHEMA_SERIALIZATION" });
+    await producer.send({ value: { name: "unloaded", value: 1 } });
     expect(await heard(first, topic, "Foo", 1)).toEqual(["Foo[name=unloaded, value=1]"]);
 
     await stop(first);

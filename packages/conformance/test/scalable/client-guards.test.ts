@@ -1,8 +1,9 @@
 import { namespacePath, type PulsarAdmin } from "@pulsewire/admin";
-import type { Consumer } from "@pulsewire/client";
+import { type Consumer, Schema } from "@pulsewire/client";
 import { encodeCommand } from "@pulsewire/protocol";
 import { silentLogger } from "@pulsewire/protocol/internal";
 import { describe, expect, vi } from "vitest";
+import { z } from "zod";
 import { type ProxiedFrame, pass } from "../../src/fault-proxy/frame-hook.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
@@ -40,6 +41,22 @@ onEachBroker(
   "the client's guards on scalable topics",
   (behaviour, broker) =>
     describe.concurrent("in parallel", () => {
+      behaviour("refuses a value that does not fit another client's schema, also after a split", async (test) => {
+        const client = test.connect();
+        const topic = await createScalable(test.admin, test.topic);
+        const definition = { type: "record", name: "shop.Order", fields: [{ name: "count", type: "int" }] };
+        await client.createProducer({ topic, schema: Schema.json({ definition }) });
+        const schema = Schema.json({ validator: z.object({ count: z.number() }) });
+        const producer = await client.createProducer({ topic, schema });
+        for (const isSplit of [false, true]) {
+          if (isSplit) await test.admin.scalableTopics.splitSegment(topic, 0);
+          await producer.send({ value: { count: 1 } });
+          await expect(producer.send({ value: { count: 1.5 } })).rejects.toMatchObject({
+            code: "SCHEMA_SERIALIZATION",
+          });
+        }
+      });
+
       behaviour("leaves a stream group alone after a Shared consumer was refused", async (test) => {
         const { admin } = test;
         const client = test.connect();

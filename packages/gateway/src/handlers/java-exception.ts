@@ -1,4 +1,5 @@
 import { PulsarError, type PulsarErrorCode } from "@pulsewire/client";
+import { reasonOf } from "@pulsewire/protocol/internal";
 
 const PREFIX = "org.apache.pulsar.client.api.PulsarClientException";
 
@@ -35,6 +36,12 @@ export function javaExceptionText(error: unknown): string {
   if (!PulsarError.isPulsarError(error)) return `${PREFIX}: ${error instanceof Error ? error.message : String(error)}`;
   const name = NAMES[error.code];
   return `${PREFIX}${name === undefined ? "" : `$${name}`}: ${error.serverMessage ?? error.message}`;
+}
+
+/** Formats a producer's error. The producer refuses a value that does not fit another client's schema. */
+export function sendFailureText(error: unknown): string {
+  const isMisfit = PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION";
+  return isMisfit ? definitionMismatchText(reasonOf(error.cause ?? error)) : javaExceptionText(error);
 }
 
 /** Formats the refusal of a message by its topic's definition. Every release of our client knows not to retry it. */

@@ -10,7 +10,7 @@ import { confirmsProbe } from "../topics/defined-producer.ts";
 import { definedPublish } from "../topics/defined-publish.ts";
 import { withoutReservedProperties } from "../topics/reserved-fields.ts";
 import { readEncryption, type WrappedKeys } from "./client-encryption.ts";
-import { definitionMismatchText, javaExceptionText } from "./java-exception.ts";
+import { definitionMismatchText, javaExceptionText, sendFailureText } from "./java-exception.ts";
 import type { SessionHandler } from "./session-handler.ts";
 
 /** The promises, callbacks and queue entries of one pending publish. */
@@ -159,7 +159,7 @@ export class ProducerHandler implements SessionHandler {
       },
       (error: unknown) => {
         this.#faults.onRequestFailed("publish", error);
-        this.#reply(peer, formatSendError(8, javaExceptionText(error), context), size);
+        this.#reply(peer, formatSendError(8, sendFailureText(error), context), size);
       },
     );
   }

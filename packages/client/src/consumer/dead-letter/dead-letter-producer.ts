@@ -3,7 +3,6 @@ import { reportEach } from "@pulsewire/protocol/internal";
 import { REASON_PROPERTY } from "../../faults/failure-reason.ts";
 import type { Message } from "../../message.ts";
 import type { ProducerMessage } from "../../producer-message.ts";
-import { forCopies } from "../../schema/schema-adapter.ts";
 import { formatSchemaProperty, SCHEMA_PROPERTY } from "../../schema/schema-property.ts";
 import type { DataKeys } from "../../security/crypto/data-keys.ts";
 import { DeadLetterEncryption } from "../../security/crypto/dead-letter-encryption.ts";
@@ -38,7 +37,7 @@ export class DeadLetterProducer {
     this.#producer = new LazyProducer(settings);
     this.#hasOwnKeys = options.encryptionKeys !== undefined;
     this.#isBatching = options.batchingEnabled !== false;
-    this.#reader = reader === undefined || reader.type === "AUTO_CONSUME" ? undefined : forCopies(reader);
+    this.#reader = reader?.type === "AUTO_CONSUME" ? undefined : reader;
     this.#encrypting = new LazyProducer({
       ...settings,
       encryption: new DeadLetterEncryption(dataKeys),

@@ -74,7 +74,7 @@ function problemOf(conflict: Conflict, whereMissing: string): string {
   }
 }
 
-export function placeOf({ path }: Conflict): string {
+export function placeOf({ path }: Pick<Conflict, "path">): string {
   return path.length === 0 ? "the value" : `field "${printable(path.join("."))}"`;
 }
 

@@ -1,7 +1,7 @@
 import { StepBudget } from "@pulsewire/protocol/internal";
 import { AVRO_NAME, type JsonSchema, resolveReference } from "../json/avro-of-json-schema.ts";
 import { ACCEPTS_NULL, IS_INTERSECTION } from "../json/stand-ins.ts";
-import { ANY, type Container, distinctScalars, ITEMS, SCALARS, type Shape } from "./shape.ts";
+import { ANY, type Container, distinctScalars, ITEMS, type Limits, SCALARS, type Shape } from "./shape.ts";
 
 /** One branch of a union. A value matches all of its schemas. */
 type Branch = readonly JsonSchema[];
@@ -44,6 +44,7 @@ class JsonSchemaReader {
       containers: [...new Set(containers)],
       converted: hasKeyword(branches, ACCEPTS_NULL) ? ["null"] : [],
       mayBeUntyped: isRecursive || ["allOf", "not", IS_INTERSECTION].some((keyword) => hasKeyword(branches, keyword)),
+      limits: limitsOf(kinds),
     };
   }
 
@@ -105,6 +106,30 @@ class JsonSchemaReader {
       });
     }
   }
+}
+
+function limitsOf(kinds: readonly { readonly type: unknown; readonly branch: Branch }[]): Limits {
+  const branchesOf = (...types: unknown[]): Branch[] =>
+    kinds.filter(({ type }) => types.includes(type)).map(({ branch }) => branch);
+  const numbers = branchesOf("integer", "number").flatMap((branch) => {
+    const bound = (...keywords: string[]): unknown =>
+      branch.flatMap((part) => keywords.map((keyword) => part[keyword])).find((value) => typeof value === "number");
+    const [min, max] = [bound("minimum", "exclusiveMinimum"), bound("maximum", "exclusiveMaximum")];
+    return (literalsOf(branch) ?? [min ?? -Infinity, max ?? Infinity]).filter((value) => typeof value === "number");
+  });
+  const strings = branchesOf("string").map(literalsOf);
+  return {
+    min: numbers.reduce((min, each) => Math.min(min, each), Infinity),
+    max: numbers.reduce((max, each) => Math.max(max, each), -Infinity),
+    areWhole: branchesOf("number").every((branch) => literalsOf(branch)?.every(Number.isInteger)),
+    strings: strings.includes(undefined) ? undefined : strings.flat().filter((value) => typeof value === "string"),
+    isClosed: branchesOf("object").every((branch) => branch.some((part) => part["additionalProperties"] === false)),
+  };
+}
+
+function literalsOf(branch: Branch): readonly unknown[] | undefined {
+  const part = branch.find((each) => each["enum"] !== undefined || each["const"] !== undefined);
+  return part && listOf(part["enum"] ?? [part["const"]]);
 }
 
 function hasKeyword(branches: readonly Branch[], keyword: string): boolean {

@@ -39,13 +39,15 @@ function inputOf(validator: StandardValidator): Shape | undefined {
 /** A validator accepts its own output. So its input also describes an output that the library cannot, as of a transform. */
 function combine(input: Shape, output: Shape, known: PairMap<Container, Container, Container>): Shape {
   if (input === ANY) return output === ANY ? ANY : combine(output, output, known);
-  if (output === ANY) return { ...combine(input, input, known), mayBeUntyped: true };
+  if (output === ANY) return { ...combine(input, input, known), mayBeUntyped: true, limits: undefined };
   const written = input.containers.filter(({ type }) => output.containers.some((other) => other.type === type));
-  const containers = written.map((accepted, index) => {
+  const results = written.map((accepted, index) => {
     const other = output.containers[index];
     // ArkType merges the branches of an output.
-    const isCounterpart = other && written.length === output.containers.length && hasSameFields(accepted, other);
-    const result = isCounterpart ? other : accepted;
+    return other && written.length === output.containers.length && hasSameFields(accepted, other) ? other : undefined;
+  });
+  const containers = written.map((accepted, index) => {
+    const result = results[index] ?? accepted;
     return mapFields(accepted, result, known, (field, name) => {
       const { shape, presence } = result.fields.get(name) ?? field;
       const isFilled = field.presence === "optional" && presence !== "optional";
@@ -56,7 +58,9 @@ function combine(input: Shape, output: Shape, known: PairMap<Container, Containe
   const converted = distinctScalars([...scalars, ...input.scalars, ...input.converted]).filter(
     (scalar) => !scalars.includes(scalar),
   );
-  return { scalars, containers, converted, mayBeUntyped: input.mayBeUntyped || output.mayBeUntyped };
+  const isDescribed = results.length === output.containers.length && !results.includes(undefined);
+  const limits = isDescribed ? output.limits : undefined;
+  return { scalars, containers, converted, mayBeUntyped: input.mayBeUntyped || output.mayBeUntyped, limits };
 }
 
 /** A field that `whenMissing` fills counts as having a default. */

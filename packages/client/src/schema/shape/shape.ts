@@ -1,5 +1,5 @@
 // A shape says which JSON a validator writes and accepts, in the same way for every library. Avro cannot: it has no
-// missing fields and no unknown values. Neither has literals, ranges or formats.
+// missing fields and no unknown values. Neither registers literals, ranges or formats.
 import { StepBudget } from "@pulsewire/protocol/internal";
 
 /**
@@ -21,6 +21,19 @@ export interface Shape {
   readonly converted: readonly Scalar[];
   /** Whether some library or version leaves this part untyped in Avro. It is not registered. */
   readonly mayBeUntyped?: boolean | undefined;
+  /** Only set if the validator's library describes this part of its output. It is not registered. */
+  readonly limits?: Limits | undefined;
+}
+
+export interface Limits {
+  /** The range of the numbers. */
+  readonly min: number;
+  readonly max: number;
+  readonly areWhole: boolean;
+  /** Undefined if a string is not one of a list. */
+  readonly strings: readonly string[] | undefined;
+  /** Whether the objects have only their declared fields. */
+  readonly isClosed: boolean;
 }
 
 export interface Container {

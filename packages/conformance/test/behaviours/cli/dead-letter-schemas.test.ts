@@ -70,7 +70,9 @@ async function prepare(context: CliContext, { versions, stored, partitions }: Om
   const producer = await client.createProducer({ topic: context.topic, batchingEnabled: false });
   const properties = { REAL_TOPIC: partitions === undefined ? topic : `${topic}-partition-1` };
   for (const [index, each] of stored.entries()) {
-    const schema = { ...Schema.bytes, info: (each as AnySchema).info };
+    // As plain data, a validator's schema is registered after another client's too.
+    const { info } = each as AnySchema;
+    const schema = { ...Schema.bytes, info: info && { ...info } };
     await producer.send({ value: Buffer.from(String(index)), schema, properties });
   }
   return {

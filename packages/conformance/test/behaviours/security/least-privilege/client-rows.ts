@@ -2,6 +2,7 @@ import { namespacePath, workerTopics } from "@pulsewire/admin";
 import { type Consumer, Schema } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect, vi } from "vitest";
+import { z } from "zod";
 import type { BrokerName, OwnBroker } from "../../../../src/broker/broker-adapter.ts";
 import { eventually } from "../../../../src/suite/eventually.ts";
 import type { DeclareBehaviour } from "../../../../src/suite/on-each-broker.ts";
@@ -119,6 +120,18 @@ export function clientRows(behaviour: DeclareBehaviour<OwnBroker>, brokerName: B
         expect((await reader.readNext()).value).toBe("tea");
       },
     };
+  });
+
+  behaviour("checks values against another client's schema with only the produce grant", async (context) => {
+    const scene = new Scene(context, await Scene.createNamespace(context));
+    const topic = scene.topic("orders");
+    await scene.create({ topic, grants: ["produce"] });
+    const definition = { type: "record", name: "shop.Order", fields: [{ name: "count", type: "int" }] };
+    await context.admin.schemas.createSchema(topic, Schema.json({ definition }));
+    const schema = Schema.json({ validator: z.object({ count: z.number() }) });
+    const producer = await scene.connect().createProducer({ topic, schema });
+    await expect(producer.send({ value: { count: 1.5 } })).rejects.toMatchObject({ code: "SCHEMA_SERIALIZATION" });
+    await producer.send({ value: { count: 1 } });
   });
 
   for (const hasInitial of [false, true]) {
