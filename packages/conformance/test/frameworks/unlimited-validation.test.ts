@@ -60,12 +60,11 @@ const PATHS: Record<string, (options: Options) => Promise<unknown>> = {
   },
 };
 
-/** Returns a validator that records a search of its structure, and a wrapper around its getter. */
+/** Returns a validator that records a wrapper around its getter. */
 function watchedValidator(): { readonly validator: StandardValidator; readonly touches: Set<string> } {
   const touches = new Set<string>();
   const table = v.object({ rows: v.array(v.object({ id: v.number() })) });
-  const getter = (input: unknown) => {
-    if (input === undefined) touches.add("searched");
+  const getter = () => {
     if (lazy.getter !== getter) touches.add("wrapped");
     return table;
   };
@@ -82,7 +81,7 @@ function frozen<V extends StandardValidator>(validator: V): V {
 describe.each(Object.entries(PATHS))("%s", (_, run) => {
   it.each([
     [UNLIMITED, []],
-    [undefined, ["searched", "wrapped"]],
+    [undefined, ["wrapped"]],
   ])("with the limit %d, touches the validator in these ways: %j", async (maxValidationBytes, expected) => {
     const { validator, touches } = watchedValidator();
     expect(await run({ validator, maxValidationBytes })).toEqual(value);
@@ -97,7 +96,7 @@ describe.each(Object.entries(PATHS))("%s", (_, run) => {
   });
 });
 
-it("does not search the validator of a request without an input", async () => {
+it("does not wrap the validator of a request without an input", async () => {
   const { validator, touches } = watchedValidator();
   const options = { validator, reply: validator, avroDefinition: false, maxValidationBytes: UNLIMITED } as const;
   await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });

@@ -1,4 +1,5 @@
 // Tells whether a place keeps, rejects or coerces null.
+import { isPromise } from "../../internal/is-promise.ts";
 import { formatJson } from "../../internal/json.ts";
 import { type SharedLimit, TooCostlyError, validateWithinLimit } from "../cost/validation-limit.ts";
 import type { ValidationResult } from "../standard-schema.ts";
@@ -51,6 +52,8 @@ export function ask({ schema }: Place, value: unknown, limit?: SharedLimit): { r
   };
   try {
     const result = validateWithinLimit(schema, value, limit?.maxValidationBytes, limit, run);
+    // A route's validator may be asynchronous, and then cannot be asked.
+    if (isPromise(result)) result.catch(() => {});
     return "value" in result && !result.issues ? result : undefined;
   } catch (error) {
     if (error instanceof TooCostlyError) throw error;

@@ -1,5 +1,5 @@
 // Reads one level of an ArkType validator.
-import { addLiteral, addPipe, addType, container, NEVER, type Place, partsOf } from "./structure.ts";
+import { addLiteral, addPipe, addType, container, listParts, NEVER, type Place } from "./structure.ts";
 
 export function isArkType(schema: unknown): schema is object {
   return Array.isArray(Object(schema).branches);
@@ -19,7 +19,7 @@ export function addArkType(place: Place, root: object): void {
       const items = [...prefix, ...defaultables.map(([item]: unknown[]) => item), ...optionals];
       // The position of the last items depends on the array's length.
       const rests = [variadic, ...(postfix ?? [])];
-      place.containers.push(container(true, partsOf(items), partsOf(rests)));
+      place.containers.push(container(true, listParts(items), listParts(rests)));
     } else if (structure) {
       const parts = structure.props.map((prop: { key: string; value: unknown; optional: boolean; inner: object }) => ({
         key: prop.key,

@@ -1,7 +1,7 @@
 // Reads one level of a Zod 3, Zod 4 or Valibot validator. Their schemas have much the same fields.
 import type { Fields } from "../fields.ts";
 import { definitionOf, isSchema, shapeOf } from "../schema-nodes.ts";
-import { addLiteral, addPipe, addType, container, NEVER, type Place, partsOf } from "./structure.ts";
+import { addLiteral, addPipe, addType, container, listParts, NEVER, type Place } from "./structure.ts";
 
 /** Zod 3 has "ZodDiscriminatedUnion" where Zod 4 has "union", and Valibot has "loose_object" for "object". */
 const AFFIX = /^(?:Zod)?(?:Discriminated|Native|loose_|strict_|exact_)?|_with_rest$/g;
@@ -44,7 +44,7 @@ export function addZodOrValibot(place: Place, schema: Fields, seen: Set<Fields> 
     const mode = name + def.unknownKeys;
     const rest = /strict/.test(mode) ? NEVER : given?._def?.typeName !== "ZodNever" && given;
     const keepsRest = !!rest || /loose|passthrough/.test(mode);
-    place.containers.push(container(false, partsOf(shapeOf(schema)), partsOf([rest]), keepsRest));
+    place.containers.push(container(false, listParts(shapeOf(schema)), listParts([rest]), keepsRest));
   } else if (type === "record") {
     const { keyType, valueType = def.value, mode, partial } = def;
     // Zod 4 requires each key of an enum.
@@ -54,10 +54,10 @@ export function addZodOrValibot(place: Place, schema: Fields, seen: Set<Fields> 
     place.containers.push(container(false, parts, [{ key: "", schema: valueType, hasKey }], true));
   } else if (/^(?:array|tuple)$/.test(type)) {
     const rest = def.element ?? def.item ?? def.rest ?? def.type;
-    place.containers.push(container(true, partsOf(def.items), partsOf([isSchema(rest) && rest])));
+    place.containers.push(container(true, listParts(def.items), listParts([isSchema(rest) && rest])));
   } else if (/^intersect/.test(type)) {
     const sides: Fields[] = def.options ?? [def.left, def.right];
-    place.containers.push(container(undefined, [], partsOf(sides)));
+    place.containers.push(container(undefined, [], listParts(sides)));
     // The sides may also share a scalar or null, which only the validator can tell.
     if (!sides.some((side) => /object/i.test(nameOf(side)))) addType(place, "any", true);
   } else if (def.options) {

@@ -78,7 +78,7 @@ export function container(isArray: boolean | undefined, parts: Part[], rests: Pa
   };
 }
 
-export function partsOf(schemas: object = []): Part[] {
+export function listParts(schemas: object = []): Part[] {
   return Object.entries(schemas).flatMap(([key, schema]) => (schema ? { key, schema } : []));
 }
 
