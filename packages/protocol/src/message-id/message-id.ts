@@ -133,7 +133,7 @@ export class MessageId implements MessageIdData {
   static fromBase64(text: string): MessageId {
     const bytes = fromBase64(text);
     if (bytes === undefined)
-      throw new ProtocolError("INVALID_MESSAGE_ID", `message id is not valid base64: ${formatValue(text)}`);
+      throw new ProtocolError("INVALID_MESSAGE_ID", `message id is not valid base64: ${formatLogValue(text)}`);
     return MessageId.fromBytes(bytes);
   }
 
@@ -145,7 +145,8 @@ export class MessageId implements MessageIdData {
    */
   static parse(text: string): MessageId {
     const fields = parseMessageIdText(text);
-    if (fields === undefined) throw new ProtocolError("INVALID_MESSAGE_ID", `invalid message id ${formatValue(text)}`);
+    if (fields === undefined)
+      throw new ProtocolError("INVALID_MESSAGE_ID", `invalid message id ${formatLogValue(text)}`);
     return MessageId.of(fields);
   }
 
@@ -268,11 +269,11 @@ Object.defineProperty(MessageId.prototype, BRAND, { value: true });
 
 function jsonInt64(name: string, text: unknown): bigint {
   if (typeof text !== "string" || !/^-?\d{1,20}$/.test(text)) {
-    throw new ProtocolError("INVALID_MESSAGE_ID", `${name} must be a decimal string, got ${formatValue(text)}`);
+    throw new ProtocolError("INVALID_MESSAGE_ID", `${name} must be a decimal string, got ${formatLogValue(text)}`);
   }
   return BigInt(text);
 }
 
-function formatValue(value: unknown): string {
+function formatLogValue(value: unknown): string {
   return JSON.stringify(typeof value === "string" ? value.slice(0, 80) : value) ?? String(value);
 }

@@ -1,5 +1,5 @@
 // Encodes validated values as JSON. Every client shares this code.
-import { OPAQUE, type Planner } from "./json-plan.ts";
+import type { Planner } from "./json-plan.ts";
 import type { Validation } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
 
@@ -26,7 +26,7 @@ export function validatingEncode(
   planOf?: Planner,
 ): ValidatingEncode {
   const withOutput: ValidatingEncode["withOutput"] = (value) => {
-    const { json, output } = validatedJson(validation, value, parse, planOf?.(validation.validator) ?? OPAQUE);
+    const [json, output] = (planOf?.(validation.validator).write ?? validatedJson)(validation, value, parse);
     return { payload: toBytes(json), output };
   };
   return Object.assign((value: unknown) => withOutput(value).payload, { withOutput });

@@ -1,8 +1,7 @@
 import { formatValue } from "../internal/format-value.ts";
 import { formatJson } from "../internal/json.ts";
 import type { Schema } from "../schema-info/schema.ts";
-import { type JsonPlan, survives } from "./json-plan.ts";
-import { MAX_UNPROVEN_LENGTH } from "./validated-json.ts";
+import { type JsonPlan, MAX_UNPROVEN_LENGTH, survives } from "./json-plan.ts";
 
 const encoder = /* @__PURE__ */ new TextEncoder();
 

@@ -22,7 +22,7 @@ export function exposingValidator<T>(
   toBytes: ExposedValidator["toBytes"] = (json) => Buffer.from(json),
 ): Schema<T> {
   // Even with `bigints: false`, because a rounded integer must not be stored.
-  const readInput = validatingParser({ ...validation, isInput: true }, "unsafe", undefined, planOf);
+  const readInput = validatingParser(validation, "unsafe", planOf, undefined, true);
   (schema.decode as Decode)[VALIDATOR] = { validation, readInput, toBytes };
   return schema;
 }

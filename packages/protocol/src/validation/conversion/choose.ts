@@ -5,12 +5,8 @@ import { ask, CoercedNull, looksCoerced } from "./null-rule.ts";
 import { otherForm } from "./scalars.ts";
 import type { Place } from "./structure.ts";
 
-/** One way to convert a value. */
-export interface Candidate {
-  readonly value: unknown;
-  /** The sum of the costs of its changes. */
-  readonly cost: number;
-}
+/** One way to convert a value, with the sum of the costs of its changes. */
+export type Candidate = readonly [value: unknown, cost: number];
 
 // The costs of changes, against 1 for a restored date or bigint.
 export const DROPPED_NULL = 1e7;
@@ -23,6 +19,8 @@ const PART_BYTES = 4096;
 /**
  * Returns the candidate of which the place's validator loses least. The fewest changes win a tie, so a string stays a
  * string if the validator accepts both that and a date.
+ *
+ * @param hasFallback whether a value may be replaced by mistake. A transform does so on purpose.
  */
 export function choose(
   place: Place,
@@ -31,26 +29,33 @@ export function choose(
   limit: SharedLimit,
   hasFallback: unknown,
 ): Candidate {
-  const asStored = { value: stored, cost: 0 };
-  const changed = candidates.filter(({ value }) => value !== stored).sort((a, b) => a.cost - b.cost);
-  const refusal = changed.find(({ value }) => value instanceof CoercedNull);
+  const asStored: Candidate = [stored, 0];
+  const changed = candidates.filter(([value]) => value !== stored).sort((a, b) => a[1] - b[1]);
+  const refusal = changed.find(([value]) => value instanceof CoercedNull);
   // If none is valid, the restored dates let the validator report only the real issues.
-  let best = refusal ?? ((isContainer(stored) && changed.find(({ cost }) => cost < ADDED_NULL)) || asStored);
+  let best = refusal ?? ((isContainer(stored) && changed.find(([, cost]) => cost < ADDED_NULL)) || asStored);
   let least = Number.POSITIVE_INFINITY;
-  // Only a fallback replaces a value by mistake. A transform does so on purpose.
-  const replaced = hasFallback ? REPLACED : 0;
   for (const candidate of changed.length > 0 ? [asStored, ...changed] : []) {
-    const result = !(candidate.value instanceof CoercedNull) && attempt(place, candidate.value, limit);
+    const [value, cost] = candidate;
+    // A validator may change its argument.
+    const result =
+      !(value instanceof CoercedNull) &&
+      ask(
+        place,
+        deepCopy(value, () => charge(limit, PART_BYTES)),
+        limit,
+      );
     if (!result) continue;
-    if (refusal && looksCoerced(valueAt(result.value, refusal.value as CoercedNull))) return refusal;
-    const loss = lossOf(stored, result.value, replaced);
-    if (candidate.cost >= ADDED_NULL) {
+    const [output] = result;
+    if (refusal && looksCoerced(valueAt(output, refusal[0] as CoercedNull))) return refusal;
+    const loss = lossOf(stored, output, hasFallback ? REPLACED : 0);
+    if (cost >= ADDED_NULL) {
       // Added nulls must neither hide a wrong field, nor pick one of two branches that both lack fields.
       if (loss >= 1 && candidates.length > 1) continue;
-      if (loss === least && best.cost >= ADDED_NULL) return asStored;
+      if (loss === least && best[1] >= ADDED_NULL) return asStored;
     } else if (loss === 0) {
       // A function that makes its own dates need not be asked again.
-      if (candidate === asStored && result.value instanceof Date) place.plainType ??= typeof stored;
+      if (cost === 0 && output instanceof Date) place.plainType = typeof stored;
       return candidate;
     }
     if (loss < least) [best, least] = [candidate, loss];
@@ -58,21 +63,12 @@ export function choose(
   return best;
 }
 
-function attempt(place: Place, value: unknown, limit: SharedLimit): { readonly value: unknown } | undefined {
-  // A validator may change its argument.
-  return ask(
-    place,
-    deepCopy(value, () => charge(limit, PART_BYTES)),
-    limit,
-  );
-}
-
 /** Counts the parts of a value that an output has dropped or replaced. */
 function lossOf(stored: unknown, output: unknown, replaced: number): number {
   if (stored === null || stored === undefined) return looksCoerced(output) ? REPLACED : 0;
   let loss = output === undefined ? 1 : 0;
-  if (isContainer(stored))
-    for (const key of Object.keys(stored)) loss += lossOf(stored[key], Object(output)[key], replaced);
-  else if (output !== stored && output?.valueOf?.() !== otherForm(stored, Boolean)?.valueOf()) loss += replaced;
+  if (isContainer(stored)) for (const key in stored) loss += lossOf(stored[key], Object(output)[key], replaced);
+  else if (output !== stored && output?.valueOf?.() !== otherForm(stored, { has: Boolean })?.valueOf())
+    loss += replaced;
   return loss;
 }

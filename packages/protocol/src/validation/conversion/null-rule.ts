@@ -2,7 +2,6 @@
 import { isPromise } from "../../internal/is-promise.ts";
 import { formatJson } from "../../internal/json.ts";
 import { type SharedLimit, TooCostlyError, validateWithinLimit } from "../cost/validation-limit.ts";
-import type { ValidationResult } from "../standard-schema.ts";
 import type { NullRule, Place } from "./structure.ts";
 
 /** Stands for a value that has null where only a coercion would accept it. It holds the path of that null. */
@@ -35,7 +34,7 @@ function askAboutNull(place: Place): NullRule {
 /** Returns the JSON of a list with the place's output, or undefined if it does not accept the value. */
 export function outputFor(place: Place, value?: unknown): string | undefined {
   const result = ask(place, value);
-  return result && formatJson([result.value]);
+  return result && formatJson(result);
 }
 
 /** Whether an output is the result of Number(), Boolean(), String() or new Date() for null. */
@@ -43,20 +42,20 @@ export function looksCoerced(output: unknown): boolean {
   return output === false || output === "null" || (output instanceof Date ? +output : output) === 0;
 }
 
-/** Validates a value that the place's functions may not expect. Returns undefined if it is rejected, or if they throw. */
-export function ask({ schema }: Place, value: unknown, limit?: SharedLimit): { readonly value: unknown } | undefined {
+/**
+ * Validates a value that the place's functions may not expect. Returns a list with the output, or undefined if they
+ * reject the value or throw.
+ */
+export function ask({ schema }: Place, value: unknown, limit?: SharedLimit): [output: unknown] | undefined {
   // Zod's standard method answers an exception by running again asynchronously, which can leave an unhandled rejection.
-  const run = (): ValidationResult => {
-    const parsed = Object(schema).safeParse?.(value);
-    return Object(parsed ? parsed.success && { value: parsed.data } : schema["~standard"].validate(value));
-  };
+  const run = (): unknown => Object(schema).safeParse?.(value) ?? schema["~standard"].validate(value);
   try {
-    const result = validateWithinLimit(schema, value, limit?.maxValidationBytes, limit, run);
+    const result = Object(validateWithinLimit(schema, value, limit?.maxValidationBytes, limit, run));
     // A route's validator may be asynchronous, and then cannot be asked.
     if (isPromise(result)) result.catch(() => {});
-    return "value" in result && !result.issues ? result : undefined;
+    else if (result.success ?? !result.issues) return [result.success ? result.data : result.value];
   } catch (error) {
     if (error instanceof TooCostlyError) throw error;
-    return undefined;
   }
+  return undefined;
 }

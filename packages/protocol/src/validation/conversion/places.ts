@@ -3,7 +3,7 @@ import { isSchema } from "../schema-nodes.ts";
 import type { StandardValidator } from "../standard-schema.ts";
 import { addArkType, isArkType } from "./read-arktype.ts";
 import { addZodOrValibot, unwrapValibot } from "./read-zod.ts";
-import { addType, type Part, type Place } from "./structure.ts";
+import { addAny, type Part, type Place } from "./structure.ts";
 
 /** Limits a search, because a lazy schema may build new schemas without end. */
 const MAX_PLACES = 4096;
@@ -18,8 +18,13 @@ export function placeOf(given: unknown): Place {
   const known = places.get(schema);
   if (known) return known;
   const types = new Set<string>();
-  const wanted = new Set<string>();
-  const place: Place = { schema, types, literals: [], containers: [], wants: (type) => wanted.has(type) };
+  const place: Place = {
+    schema,
+    schemas: new Set(),
+    types,
+    literals: [],
+    containers: [],
+  };
   places.set(schema, place);
   try {
     if (isArkType(schema)) addArkType(place, schema);
@@ -31,15 +36,11 @@ export function placeOf(given: unknown): Place {
     }
   } catch {
     // It is another library, or another version with other internals.
-    addType(place, "any", true);
+    addAny(place);
   }
-  const others = place.isOpaque && types.has("any") ? ["date", "bigint", "number"] : [];
-  for (const type of [...types, ...others, ...place.literals.map(typeOf)]) wanted.add(type);
+  // An unknown check may want any of these.
+  if (place.isOpaque && types.has("any")) types.add("date").add("bigint").add("number");
   return place;
-}
-
-function typeOf(value: unknown): string {
-  return value instanceof Date ? "date" : typeof value;
 }
 
 export function placeAt(part: Part): Place {

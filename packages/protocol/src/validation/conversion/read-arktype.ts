@@ -1,5 +1,5 @@
 // Reads one level of an ArkType validator.
-import { addLiteral, addPipe, addType, container, listParts, NEVER, type Place } from "./structure.ts";
+import { addAny, addLiteral, addPipe, container, listParts, NEVER, type Place } from "./structure.ts";
 
 export function isArkType(schema: unknown): schema is object {
   return Array.isArray(Object(schema).branches);
@@ -9,7 +9,7 @@ export function addArkType(place: Place, root: object): void {
   const add = (inner: object): void => addArkType(place, inner);
   for (const node of Object(root).branches) {
     const { kind, inner, structure } = node;
-    const proto = inner.proto?.proto ?? inner.proto;
+    place.schemas.add(node);
     if (kind === "alias") add(node.resolution);
     // ArkType 3 has the input among the morphs.
     else if (kind === "morph") addPipe(place, [inner.in ?? [], node.morphs].flat(), isArkType, add);
@@ -37,9 +37,10 @@ export function addArkType(place: Place, root: object): void {
       if (structure.undeclared === "reject" && rests.length === 0) rests.push({ key: "", schema: NEVER });
       place.containers.push(container(false, parts, rests, structure.undeclared !== "delete"));
     } else {
-      const domain = inner.domain?.domain ?? inner.domain;
-      const type = proto === Date ? "date" : proto || domain === "object" ? "object" : (domain ?? "any");
-      addType(place, type, type === "any" ? inner.predicate : kind !== "domain");
+      const { proto, domain, predicate } = inner;
+      const type = (proto?.proto ?? proto) === Date ? "date" : proto ? "object" : (domain?.domain ?? domain);
+      if (type) place.types.add(type);
+      else addAny(place, predicate ?? false);
     }
   }
 }

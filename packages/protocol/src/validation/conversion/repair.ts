@@ -1,6 +1,7 @@
 // Converts the values that a validator has rejected, for the parts of it whose structure is unknown.
 import { type Fields, isContainer, type Path, valueAt } from "../fields.ts";
 import { pathOf, type ValidationIssue } from "../issues.ts";
+import type { Keeps } from "./convert.ts";
 import { otherForm } from "./scalars.ts";
 
 /** The fields in which Zod 4, ArkType, Valibot and Zod 3 list the issues of a union's branches. */
@@ -11,81 +12,56 @@ interface Issue extends ValidationIssue {
   readonly unionErrors?: readonly { readonly issues: readonly Issue[] }[];
 }
 
-/** A new value at a path. Undefined leaves the field out. */
-type Change = readonly [path: Path, value: unknown];
-
-/** The path of the whole value. Issues are inside a union unless their base is this very array. */
-const TOP: Path = ["value"];
-
-/** Tracks the changes to one value. */
-export interface Repair {
-  /** Changes the value in place, and returns whether it did. */
-  apply(issues: readonly Issue[]): boolean;
-  /** Whether no default or coercion has replaced a null that was left out or added. */
-  keptNulls(output: unknown): boolean;
-}
+/** The new value of a field or item. Undefined leaves it out. */
+type Change = readonly [parent: Fields, key: string, value: unknown];
 
 /**
- * @param root holds the parsed JSON
- * @param keeps whether a field stays null or missing. Otherwise each is tried as the other.
+ * Returns a function that changes a value in place, and returns whether it did. It tries a rejected null as a missing
+ * field, and the reverse. A field that is rejected again is changed back.
+ *
+ * @param root holds the parsed JSON as its only item
+ * @param swapped receives the paths of those fields
  */
-export function repairOf(root: { value: unknown }, keeps: (parent: Fields, key: string) => unknown): Repair {
-  /** The fields whose null was left out or added. A field that is rejected again is changed back, for good. */
-  const tried = new Map<unknown, Map<unknown, Change | undefined>>();
-  const parentOf = (path: Path): unknown => valueAt(root, path.slice(0, -1));
+export function repairOf(root: unknown[], swapped: Path[], keeps: Keeps): (issues: readonly Issue[]) => boolean {
+  const swaps = new Map<Fields, Map<string, number>>();
 
-  function changesFor(issues: readonly Issue[], base: Path, seen: Set<unknown>): (Change | undefined)[] {
-    return Array.from(issues).flatMap((issue): (Change | undefined)[] => {
+  function changesFor(issues: readonly Issue[], base: Path, seen: Set<unknown>, isBranch = true): (Change | 0)[] {
+    return [...issues].flatMap((issue): (Change | 0)[] => {
       const path = [...base, ...pathOf(issue)];
-      const [parent, key, value] = [parentOf(path), path.at(-1), valueAt(root, path)];
-      if (!isContainer(parent) || key === "__proto__") return [undefined];
+      const [parent, key, value] = [valueAt(root, path.slice(0, -1)), `${path.at(-1)}`, valueAt(root, path)];
+      if (!isContainer(parent) || key === "__proto__") return [0];
       // One branch's date may be another's string. Elsewhere, any rejected time is tried as a date.
-      const expected = `${base === TOP ? "date" : ""} ${issue.expected ?? issue.message}`.toLowerCase();
-      const other = otherForm(value, (type) => expected.includes(type));
-      if (other !== value) return [[path, other]];
+      const expected = `${isBranch || "date"} ${issue.expected ?? issue.message}`.toLowerCase();
+      const other = otherForm(value, { has: (type) => expected.includes(type) });
+      if (other !== value) return [[parent, key, other]];
       if (value === null || value === undefined) {
-        const isFinal = tried.get(parent)?.has(key) && !tried.get(parent)?.get(key);
-        const mayTry = parent !== root && !Array.isArray(parent) && !isFinal && !keeps(parent, `${key}`);
-        // Nulls in a branch of a union could select the wrong branch.
-        return [mayTry && (value === null || base === TOP) ? [path, value === null ? undefined : null] : undefined];
+        const counts = swaps.get(parent) ?? new Map<string, number>();
+        const count = counts.get(key) ?? 0;
+        if (isBranch || count > 1 || Array.isArray(parent) || keeps(parent, key)) return [0];
+        swaps.set(parent, counts.set(key, count + 1));
+        swapped.push(path);
+        return [[parent, key, value === null ? undefined : null]];
       }
       const { errors = [], issues: mixed = [], unionErrors = [] } = issue;
       // The branches of a recursive Zod union share their issues, so visiting each use would take exponential time.
-      if (seen.has(issue.errors ?? issue)) return [];
-      seen.add(issue.errors ?? issue);
+      if (seen.has(errors)) return [];
+      seen.add(errors);
       // The paths of Zod 4 and Valibot start at the union, and those of Zod 3 and ArkType at the root.
       const branches = [
-        ...errors.map((each) => changesFor([each].flat(), Array.isArray(each) ? path : [...TOP], seen)),
-        ...unionErrors.map((each) => changesFor(each.issues, [...TOP], seen)),
-        changesFor(mixed, path, seen).filter(isScalar),
+        ...errors.map((each) => changesFor([each].flat(), Array.isArray(each) ? path : [0], seen)),
+        ...unionErrors.map((each) => changesFor(each.issues, [0], seen)),
+        changesFor(mixed, path, seen).filter(Boolean),
       ];
-      const valid = branches.filter((changes) => changes.length > 0 && changes.every(Boolean));
-      return valid.find((changes) => changes.every(isScalar)) ?? valid[0] ?? [undefined];
+      return branches.find((changes) => changes.length > 0 && changes.every(Boolean)) ?? [0];
     });
   }
 
-  return {
-    apply(issues) {
-      const changes = changesFor(issues, TOP, new Set()).filter((change) => change !== undefined);
-      for (const change of changes) {
-        const [path, value] = change;
-        const [parent, key] = [parentOf(path) as Fields, path.at(-1) ?? ""];
-        if (parent[key] === value) continue;
-        if (value === undefined) delete parent[key];
-        else parent[key] = value;
-        if (value !== undefined && value !== null) continue;
-        const fields = tried.get(parent) ?? new Map();
-        tried.set(parent, fields.set(key, fields.has(key) ? undefined : change));
-      }
-      return changes.length > 0;
-    },
-    keptNulls: (value) =>
-      [...tried.values()].every((fields) =>
-        [...fields.values()].every((change) => !change || valueAt({ value }, change[0]) === change[1]),
-      ),
+  return (issues) => {
+    const changes = changesFor(issues, [0], new Set(), false).filter(Boolean) as Change[];
+    for (const [parent, key, value] of changes) {
+      if (value === undefined) delete parent[key];
+      else parent[key] = value;
+    }
+    return changes.length > 0;
   };
-}
-
-function isScalar(change: Change | undefined): boolean {
-  return change?.[1] !== undefined;
 }

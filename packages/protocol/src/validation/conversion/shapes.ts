@@ -15,15 +15,15 @@ export function keysOf({ isArray, parts }: Container, part: Part, value: Fields)
  * Returns the branches whose literal fields a value matches, and those of them that its other fields may fit. If it fits
  * none, the first stands in, so that the validator reports no date as a wrong type.
  */
-export function branchesFor({ containers }: Place, value: Fields): Record<"tagged" | "fitting", readonly Container[]> {
+export function branchesFor({ containers }: Place, value: Fields): [tagged: Container[], fitting: Container[]] {
   const isArray = Array.isArray(value);
   const fits = (part: Part): unknown => mayFit(part, value[part.key]);
-  const tagged = containers.filter((branch) => {
-    branch.tags ??= branch.parts.filter((part) => containers.length > 1 && placeAt(part).literals.length > 0);
-    return (branch.isArray ?? isArray) === isArray && branch.tags.every(fits);
-  });
-  const fitting = tagged.length > 1 ? tagged.filter(({ parts }) => parts.every(fits)) : [];
-  return { tagged, fitting: fitting.length > 0 ? fitting : tagged.slice(0, 1) };
+  const hasTag = (part: Part): unknown => placeAt(part).literals.length === 0 || fits(part);
+  const alike = containers.filter((branch) => (branch.isArray ?? isArray) === isArray);
+  if (alike.length < 2) return [alike, alike];
+  const tagged = alike.filter(({ parts }) => parts.every(hasTag));
+  const fitting = tagged.filter(({ parts }) => parts.every(fits));
+  return [tagged, fitting.length > 0 ? fitting : tagged.slice(0, 1)];
 }
 
 export function mayFit(part: Part, value: unknown): unknown {
@@ -31,11 +31,11 @@ export function mayFit(part: Part, value: unknown): unknown {
   if (value === null || mayAccept(place, value) || place.hasFallback) return true;
   if (value === undefined) return mayLack(part) || place.types.has("null");
   return isContainer(value)
-    ? place.containers.length > 0 || place.wants("date")
-    : otherForm(value, place.wants) !== value;
+    ? place.containers.length > 0 || place.types.has("date")
+    : otherForm(value, place.types) !== value;
 }
 
-/** Whether a place may accept a scalar as it is. */
+/** Whether a place may accept a value as it is, apart from its containers. */
 export function mayAccept({ types, literals, isOpaque, coerces }: Place, value: unknown): unknown {
   return literals.includes(value) || types.has(typeof value) || isOpaque || coerces || types.has("any");
 }

@@ -1,43 +1,77 @@
 // Marks the parts of a validator that a walk can skip, and indexes its unions. That affects only speed, so a browser
 // bundle omits it.
-import { COERCED_NULLS, LONGS, MISSING_NULLS, OPTIONAL_NULLS } from "./convert.ts";
+import { mayHaveLong } from "../../internal/json.ts";
+import type { Fields } from "../fields.ts";
+import type { Plan } from "../json-plan.ts";
+import { definitionOf } from "../schema-nodes.ts";
+import { type PartFilter, STORED } from "./convert.ts";
 import { mayLack, placeAt, placeOf, placesWithin } from "./places.ts";
 import { mayFit } from "./shapes.ts";
 import type { Container, Part, Place } from "./structure.ts";
 
-/** Every walk restores dates and bigints, and notes opaque places and fallbacks. */
-const EVERY_WALK = -1;
+// The kinds of work, as bits. Every walk restores dates and bigints, and notes opaque places and fallbacks.
+const ALWAYS = 1;
+const LONGS = 2;
+const COERCED_NULLS = 4;
+const OPTIONAL_NULLS = 8;
+const MISSING_NULLS = 16;
 
-export function addShortcuts(validator: object): void {
-  const places = [...placesWithin(new Map([[placeOf(validator), 0]]))].filter(({ needs }) => needs === undefined);
-  for (const place of places.reverse()) {
-    place.needs = ownNeeds(place);
-    const { containers } = place;
-    if (containers.length > 1 && containers.every(({ isArray }) => isArray === false))
-      place.branchOf = byTag(containers) ?? byKeys(containers);
-  }
+/** Returns a function that selects the parts which need work in one value. */
+export function filtersOf(validator: object): Plan["filterFor"] {
+  const root = placeOf(validator);
+  const places = [...placesWithin(new Map([[root, 0]]))].reverse();
+  const needs = new Map(places.map((place) => [place, ownNeeds(place)]));
+  const needsAt = (container: Container, part: Part): number =>
+    (needs.get(placeAt(part)) ?? ALWAYS) | fieldNeeds(container, part);
+  const grows = (place: Place): boolean => {
+    const before = needs.get(place) ?? 0;
+    const within = place.containers.flatMap((container) => container.all.map((part) => needsAt(container, part)));
+    return (
+      needs
+        .set(
+          place,
+          within.reduce((all, each) => all | each, before),
+        )
+        .get(place) !== before
+    );
+  };
   // Repeats until the needs have gone round each recursive type.
-  while (places.filter(passNeedsUp).length > 0);
+  while (places.filter(grows).length > 0);
+  places.forEach(addIndexes);
+
+  const all = needs.get(root) ?? ALWAYS;
+  const filters: PartFilter[] = [];
+  return (source, json) => {
+    let work = source === STORED ? ALWAYS | MISSING_NULLS : ALWAYS;
+    const nulls = source === STORED ? COERCED_NULLS | OPTIONAL_NULLS : COERCED_NULLS;
+    if (all & nulls && (json?.includes("null") ?? true)) work |= nulls;
+    if (all & LONGS && json !== undefined && mayHaveLong(json)) work |= LONGS;
+    if (!(all & work)) return null;
+    const kinds = work;
+    filters[kinds] ??= (container) => {
+      container.active ??= [];
+      container.active[kinds] ??= container.all.filter((part) => needsAt(container, part) & kinds);
+      return container.active[kinds];
+    };
+    return filters[kinds];
+  };
 }
 
-/** Adds the needs of a place's parts to its own, and returns whether those have grown. */
-function passNeedsUp(place: Place): boolean {
-  const { needs: before = 0 } = place;
-  let needs = before;
-  for (const container of place.containers) {
-    container.active.length = 0;
-    for (const part of container.all) {
-      part.needs = (placeAt(part).needs ?? EVERY_WALK) | fieldNeeds(container, part);
-      needs |= part.needs;
-    }
-  }
-  place.needs = needs;
-  return needs !== before;
+function ownNeeds({ types, coerces, isOpaque, hasFallback }: Place): number {
+  const isAlways = isOpaque || hasFallback || types.has("date") || types.has("bigint");
+  return (isAlways ? ALWAYS : 0) | (types.has("number") ? LONGS : 0) | (coerces ? COERCED_NULLS : 0);
 }
 
-function ownNeeds({ wants, coerces, isOpaque, hasFallback }: Place): number {
-  if (isOpaque || hasFallback || wants("date") || wants("bigint")) return EVERY_WALK;
-  return (wants("number") ? LONGS : 0) | (coerces ? COERCED_NULLS : 0);
+function addIndexes(place: Place): void {
+  const { containers, schemas, types, isOpaque } = place;
+  if (containers.length > 1 && containers.every(({ isArray }) => isArray === false))
+    place.branchOf = byTag(containers) ?? byKeys(containers);
+  const isChecked = (schema: Fields): unknown => {
+    const { checks, check, pipe, effect, kind } = Object(definitionOf(schema));
+    return checks?.length || check || pipe || effect || /^(?:intersection|morph)$/.test(kind);
+  };
+  if (!isOpaque && ![...schemas].some(isChecked))
+    place.plainType ??= ["string", "number"].find((type) => types.has(type));
 }
 
 function fieldNeeds({ isArray }: Container, part: Part): number {

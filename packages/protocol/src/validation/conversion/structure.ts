@@ -5,12 +5,12 @@ import type { StandardValidator } from "../standard-schema.ts";
 /** The values that a validator accepts at one place in a value. */
 export interface Place {
   readonly schema: StandardValidator;
+  /** The schema, and those that apply to the same value: its wrappers, steps and branches. */
+  readonly schemas: Set<Fields>;
   /** Types such as "string", "date" and "null", or "any". */
   readonly types: Set<string>;
   readonly literals: unknown[];
   readonly containers: Container[];
-  /** Returns whether the place may want a value of this type. */
-  readonly wants: (type: string) => boolean;
   /** A type whose values stay as they are. Most fields end at this test. */
   plainType?: string | undefined;
   isOptional?: boolean;
@@ -24,8 +24,6 @@ export interface Place {
   /** Whether it has a union of Zod or Valibot without a discriminator. */
   isPlainUnion?: boolean;
   hasNestedUnions?: boolean;
-  /** The kinds of work that it needs, if they are known. See shortcuts.ts. */
-  needs?: number;
   /** Returns the only container that a value can match, if a quick test shows that. */
   branchOf?: ((value: Fields) => Container | undefined) | undefined;
 }
@@ -41,10 +39,8 @@ export interface Container {
   readonly all: readonly Part[];
   /** Whether the output has the keys that `parts` lacks. */
   readonly keepsRest?: boolean | undefined;
-  /** The parts that have literals. */
-  tags?: readonly Part[];
-  /** The parts that need some kinds of work, by those kinds. */
-  readonly active: (readonly Part[] | undefined)[];
+  /** The parts that need some kinds of work, by those kinds. See shortcuts.ts. */
+  active?: (readonly Part[])[];
 }
 
 /** A field, an item, or the other keys of a container. */
@@ -59,8 +55,6 @@ export interface Part {
   readonly hasKey?: ((key: string) => unknown) | undefined;
   /** Set by `placeAt()`. A recursive validator has no end, so each level is read on demand. */
   place?: Place;
-  /** The kinds of work that it needs, if they are known. */
-  needs?: number;
 }
 
 /** The schema for the other keys of a strict object. */
@@ -74,7 +68,6 @@ export function container(isArray: boolean | undefined, parts: Part[], rests: Pa
     parts: own,
     all: [...own, ...rests.map((rest) => ({ ...rest, isRest: true }))],
     keepsRest,
-    active: [],
   };
 }
 
@@ -86,15 +79,15 @@ export function addLiteral(place: Place, value: unknown): void {
   if (value === undefined) place.isOptional = true;
   else if (value !== null) {
     place.literals.push(value);
+    if (value instanceof Date || typeof value === "bigint") place.types.add(value instanceof Date ? "date" : "bigint");
     // A coercion or a function that comes earlier decides about null.
   } else if (!place.coerces && !place.isOpaque) place.types.add("null");
 }
 
-/** @param isChecked whether the schema rejects some values of the type */
-export function addType(place: Place, type: string, isChecked: unknown): void {
-  place.types.add(type);
-  if (type === "any") place.isOpaque ||= !!isChecked;
-  else if (!isChecked && !place.isOpaque && /^(?:string|number)$/.test(type)) place.plainType ??= type;
+/** Adds a schema that accepts values of any type, or only some that its structure does not show. */
+export function addAny(place: Place, isOpaque: unknown = true): void {
+  place.types.add("any");
+  place.isOpaque ||= !!isOpaque;
 }
 
 /** Adds a pipe, whose steps are schemas and functions. */
@@ -104,12 +97,9 @@ export function addPipe<Schema>(
   isSchema: (step: unknown) => step is Schema,
   add: (step: Schema) => void,
 ): void {
-  const { plainType } = place;
   steps.forEach((step, index) => {
     // A function after a typed schema only gets the values that the structure shows.
     place.isOpaque ||= index === 0 ? !isSchema(step) : isSchema(step) || place.types.has("any");
     if (isSchema(step)) add(step);
   });
-  // A later step may reject some values of the first step's type.
-  place.plainType = plainType;
 }

@@ -23,7 +23,7 @@ export function weighArkTypeIssues(validator: object, root: unknown): number {
   let total = 0;
 
   function visit(place: Place, value: unknown, issueBytes: number, depth: number): void {
-    const [branch] = isContainer(value) ? branchesFor(place, value).fitting : [];
+    const [branch] = isContainer(value) ? branchesFor(place, value)[1] : [];
     if ((!branch || depth < MAX_SKIP_DEPTH) && Object(place.schema).allows?.(value)) return;
     if (!branch || !isContainer(value)) total += issueBytes;
     else {
