@@ -133,7 +133,7 @@ export class MessageId implements MessageIdData {
   static fromBase64(text: string): MessageId {
     const bytes = fromBase64(text);
     if (bytes === undefined)
-      throw new ProtocolError("INVALID_MESSAGE_ID", `message id is not valid base64: ${formatLogValue(text)}`);
+      throw new ProtocolError("INVALID_MESSAGE_ID", `message id is not valid base64: ${showIdPart(text)}`);
     return MessageId.fromBytes(bytes);
   }
 
@@ -145,8 +145,7 @@ export class MessageId implements MessageIdData {
    */
   static parse(text: string): MessageId {
     const fields = parseMessageIdText(text);
-    if (fields === undefined)
-      throw new ProtocolError("INVALID_MESSAGE_ID", `invalid message id ${formatLogValue(text)}`);
+    if (fields === undefined) throw new ProtocolError("INVALID_MESSAGE_ID", `invalid message id ${showIdPart(text)}`);
     return MessageId.of(fields);
   }
 
@@ -269,11 +268,11 @@ Object.defineProperty(MessageId.prototype, BRAND, { value: true });
 
 function jsonInt64(name: string, text: unknown): bigint {
   if (typeof text !== "string" || !/^-?\d{1,20}$/.test(text)) {
-    throw new ProtocolError("INVALID_MESSAGE_ID", `${name} must be a decimal string, got ${formatLogValue(text)}`);
+    throw new ProtocolError("INVALID_MESSAGE_ID", `${name} must be a decimal string, got ${showIdPart(text)}`);
   }
   return BigInt(text);
 }
 
-function formatLogValue(value: unknown): string {
+function showIdPart(value: unknown): string {
   return JSON.stringify(typeof value === "string" ? value.slice(0, 80) : value) ?? String(value);
 }

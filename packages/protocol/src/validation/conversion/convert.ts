@@ -56,9 +56,9 @@ export function convert(
       if (other === value || !mayAccept(place, value)) return other;
       return choose(place, value, [[other, 1]], limit, hasFallback)[0];
     }
-    if (containers.length === 0 || value instanceof Date) return value;
+    if (!containers[0] || value instanceof Date) return value;
     const isSure = !mayAccept(place, value);
-    const only = isSure && (containers.length === 1 ? containers[0] : place.branchOf?.(value));
+    const only = isSure && (containers[1] ? place.branchOf?.(value) : containers[0]);
     if (only) return visitParts(only, value);
 
     chosen ??= new Map();
@@ -101,7 +101,8 @@ export function convert(
         const key = (keys ? keys[at] : part.key) as string;
         const stored = value[key];
         if (typeof stored === place.plainType) continue;
-        const field = !isArray && (stored ?? null) === null ? visitUnset(part, value, key) : visit(place, stored);
+        const field =
+          !isArray && (stored === null || stored === undefined) ? visitUnset(part, value, key) : visit(place, stored);
         if (field === stored) continue;
         if (field instanceof CoercedNull) return CoercedNull.from([key, ...field]);
         cost += stored === undefined ? ADDED_NULL : stored === null ? DROPPED_NULL : Number(!isContainer(stored));

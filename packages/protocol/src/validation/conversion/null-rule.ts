@@ -20,11 +20,12 @@ function askAboutNull(place: Place): NullRule {
   const ofNull = outputFor(place, null);
   let isConverted = false;
   // Converts as null does. So only a coercion gives it null's output, and a test such as `value ?? 0` does not.
-  const toPrimitive = (): null => {
-    isConverted = true;
-    return null;
-  };
-  const ofProbe = outputFor(place, { [Symbol.toPrimitive]: toPrimitive });
+  const ofProbe = outputFor(place, {
+    [Symbol.toPrimitive]() {
+      isConverted = true;
+      return null;
+    },
+  });
   if (!ofNull) return isConverted ? "coerced" : "rejected";
   const isCoerced =
     ofNull === "[false]" ? ofProbe === "[true]" : isConverted && ofProbe === ofNull && outputFor(place) !== ofNull;

@@ -14,7 +14,7 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
   const name = `${def.typeName ?? def.type}`;
   const type = name.replace(AFFIX, "").toLowerCase();
   const add = (inner: Fields): void => addZodOrValibot(place, inner);
-  const inner = def.innerType ?? def.wrapped;
+  const inner = def.innerType ?? def.wrapped ?? (type === "branded" && def.type);
   const isOptional = /^(?:optional|nullish|undefined|undefinedable|void)$/.test(type);
   place.hasFallback ||= type === "catch" || "fallback" in def;
   const isStep = (step: unknown): step is Fields => isSchema(step) && definitionOf(step)["type"] !== "transform";
@@ -61,8 +61,7 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
     // Valibot passes the value to a getter, which may return another schema for each.
     if (def.getter.length > 0) addAny(place);
     add(zod.innerType ?? def.getter());
-  } else if (type === "branded") add(def.type);
-  else if (def.in ?? def.effect) {
+  } else if (def.in ?? def.effect) {
     const steps = def.in ? [def.in, def.out] : def.effect.type === "preprocess" ? [0, def.schema] : [def.schema, 0];
     addPipe(place, steps, isStep, add);
   } else addAny(place);

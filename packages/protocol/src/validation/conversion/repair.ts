@@ -52,7 +52,10 @@ export function repairOf(root: unknown[], swapped: Path[], keeps: Keeps): (issue
         ...unionErrors.map((each) => changesFor(each.issues, [0], seen)),
         changesFor(mixed, path, seen).filter(Boolean),
       ];
-      return branches.find((changes) => changes.length > 0 && changes.every(Boolean)) ?? [0];
+      // Only the branch that is closest to valid gets its changes.
+      const distance = (changes: (Change | 0)[]): number =>
+        changes.length + 1e6 * changes.filter((each) => !each).length;
+      return branches.filter((changes) => changes.some(Boolean)).sort((a, b) => distance(a) - distance(b))[0] ?? [0];
     });
   }
 

@@ -79,7 +79,8 @@ export function addLiteral(place: Place, value: unknown): void {
   if (value === undefined) place.isOptional = true;
   else if (value !== null) {
     place.literals.push(value);
-    if (value instanceof Date || typeof value === "bigint") place.types.add(value instanceof Date ? "date" : "bigint");
+    if (value instanceof Date) place.types.add("date");
+    if (typeof value === "bigint") place.types.add("bigint");
     // A coercion or a function that comes earlier decides about null.
   } else if (!place.coerces && !place.isOpaque) place.types.add("null");
 }
