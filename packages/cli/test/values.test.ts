@@ -89,13 +89,10 @@ async function publish({ info }: Pick<Schema<unknown>, "info">, ...lines: (strin
 const INNER = { type: "record", name: "I", fields: [{ name: "a", type: "int", default: 0, aliases: ["old"] }] };
 
 const NULLABLE = { type: "record", name: "C", fields: [{ name: "email", type: ["null", "string"], default: null }] };
-const OTHER = { type: "record", name: "D", fields: [{ name: "Email", type: "string" }] };
 const jsonOf = (type: unknown): Schema<unknown> => Schema.json({ definition: record(type) });
 
 it.each<[Schema<unknown>, string, string]>([
   [avro(NULLABLE), '{"f":{"Email":"a"}}', 'no field "f.Email": did you mean "email"?'],
-  [jsonOf(NULLABLE), '{"f":{"Email":"a"}}', 'no field "f.Email": did you mean "email"?'],
-  [jsonOf({ type: "array", items: NULLABLE }), '{"f":[{},{"emial":"a"}]}', 'no field "f.1.emial"'],
   [avro("int"), '{"f":1,"note":2}', 'no field "note"; remove it'],
   [avro(["null", INNER]), '{"f":{"b":1}}', 'no field "f.b"'],
   [avro([INNER, { type: "map", values: "int" }]), '{"f":{"I":{"b":1}}}', 'no field "f.b"'],
@@ -104,13 +101,13 @@ it.each<[Schema<unknown>, string, string]>([
   [Schema.keyValue(Schema.string, avro("int")), '{"key":"k","value":{"f":1,"g":2}}', 'no field "value.g"'],
   [avro("float"), '{"f":1e39}', 'field "f" is too large for a float'],
   [Schema.double, "1e400", "the value is too large for a double"],
+  [avro("double"), '{"f":9007199254740993}', 'field "f" has more digits than a double keeps'],
 ])("refuses a line whose content the schema would lose: %#", async (schema, line, problem) => {
   await expect(publish(schema, line)).rejects.toThrow(problem);
 });
 
 it.each<[Schema<unknown>, string, string]>([
   [avro("float"), '{"f":16777217}', 'field "f" is rounded'],
-  [Schema.double, "9007199254740993", "the value is rounded"],
   [Schema.timestamp, "2025-03-01T09:30:00.0001Z", "cut to whole milliseconds"],
   [avro("string"), '{"f":"\\ud800"}', "surrogate"],
 ])("warns once about data that the schema changes: %#", async (schema, line, warning) => {
@@ -120,9 +117,8 @@ it.each<[Schema<unknown>, string, string]>([
 it.each<[Schema<unknown>, string, unknown]>([
   [avro(["null", INNER]), '{"f":{"I":{"a":1}}}', { f: { a: 1 } }],
   [avro(["null", { type: "map", values: "int" }]), '{"f":{"map":1}}', { f: { map: 1 } }],
-  [jsonOf(NULLABLE), '{"f":{"note":"a"}}', { f: { note: "a" } }],
-  [jsonOf(NULLABLE), '{"f":{"Email":"a","email":null}}', { f: { Email: "a", email: null } }],
-  [jsonOf([NULLABLE, OTHER]), '{"f":{"Email":"a"}}', { f: { Email: "a" } }],
+  [jsonOf(NULLABLE), '{"f":{"emails":["a"]}}', { f: { emails: ["a"] } }],
+  [Schema.double, "9007199254740993.0", 2 ** 53],
   [avro(INNER), '{"f":{"old":1}}', { f: { a: 1 } }],
   [avro(["double", "string"]), '{"f":"NaN"}', { f: "NaN" }],
   [avro("float"), '{"f":0.1}', { f: Math.fround(0.1) }],
@@ -180,6 +176,19 @@ it("keeps the digits of a JSON value on a topic without a schema", async () => {
   const { value } = await new Parser(RAW, expect.unreachable).fromJson(line);
   expect(value).toEqual(Buffer.from('[0.12345678901234567890,-0,1e400,"é,"]'));
 });
+
+it.each<[Schema<unknown>, string, unknown, unknown]>([
+  [Schema.string, "Köln", "K\ufffdln", "Bonn"],
+  [jsonOf("string"), '{"f":"Köln"}', { f: "K\ufffdln" }, { f: "Bonn" }],
+])(
+  "restores invalid UTF-8 from a backup of 0.2.0, unless the value was edited: %#",
+  async (schema, text, old, edit) => {
+    const payload = Buffer.from(text, "latin1");
+    const valueBase64 = payload.toString("base64");
+    expect((await publish(schema, { value: old, valueBase64 })).payload).toEqual(payload);
+    expect((await publish(schema, { value: edit, valueBase64 })).decode()).toEqual(edit);
+  },
+);
 
 it("reports what a copy to another schema changes", async () => {
   const printed = (type: string, fields: object) => ({ schema: { type: "AVRO", definition: record(type) }, ...fields });

@@ -40,7 +40,7 @@ export function avroFromJson(schema: AvroSchema, json: unknown, warn: Warn, path
   if (schema.type === "long" && logicalType === "timestamp-millis") return dateFromJson(json, warn, name);
   if (schema.type === "long") return longFromJson(json);
   if (schema.type === "float") return floatFromJson(json, warn, name);
-  if (schema.type === "double") return doubleFromJson(json, warn, name);
+  if (schema.type === "double") return doubleFromJson(json, name);
   if (isBinary(schema)) return fromBase64(json) ?? json;
   return json;
 }

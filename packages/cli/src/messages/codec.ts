@@ -76,7 +76,7 @@ const FIXED_SIZE: { readonly [T in SchemaType]?: Encode } = {
   INT32: encoder(Schema.int32),
   INT64: encoder(Schema.int64, longFromJson),
   FLOAT: encoder(Schema.float, floatFromJson),
-  DOUBLE: encoder(Schema.double, doubleFromJson),
+  DOUBLE: encoder(Schema.double, (json) => doubleFromJson(json)),
   DATE: encoder(Schema.date, dateFromJson),
   TIME: encoder(Schema.time, dateFromJson),
   TIMESTAMP: encoder(Schema.timestamp, dateFromJson),

@@ -1,5 +1,5 @@
 import { checkValue } from "@pulsewire/client/internal";
-import { type AvroRecord, type AvroSchema, isMisspelling, isRecord, nearestName } from "@pulsewire/protocol/internal";
+import { type AvroRecord, type AvroSchema, isRecord } from "@pulsewire/protocol/internal";
 import { isNonFinite } from "./scalar-json.ts";
 import type { Warn } from "./warnings.ts";
 
@@ -8,38 +8,13 @@ const JAVA_PRIMITIVES = new Set(["boolean", "int", "long", "float", "double"]);
 /** Checks a value against a JSON schema's definition, and accepts what the Java client writes. */
 export function checkJson(definition: AvroSchema, json: unknown, warn: Warn): void {
   const missing: unknown[] = [];
-  // An object is misspelt only if it is so for each record of its union.
-  const misspelt = new Map<unknown, string | undefined>();
   checkValue(definition, json, "json", (schema, value, path) => {
-    if (isRecord(value) && !misspelt.has(value)) {
-      const types = (schema.type === "union" ? schema.types : [schema]).filter(({ type }) => /record|map/.test(type));
-      const problems = types.map((type) => (type.type === "record" ? misspellingOf(type, value, path) : undefined));
-      misspelt.set(value, problems.includes(undefined) ? undefined : problems[0]);
-    }
     // Java's definition requires a private primitive field, but its JSON has it only if there is a getter.
     const isOmitted = value === undefined && JAVA_PRIMITIVES.has(schema.type);
     if (isOmitted) missing.push(path.at(-1));
     return isOmitted || isJavaJson(schema, value);
   });
-  for (const problem of misspelt.values()) if (problem !== undefined) throw new TypeError(problem);
   for (const name of missing) warn(`field "${String(name)}" is missing, although the topic's schema requires it`);
-}
-
-/** JSON may have extra fields. But one that resembles an absent field would leave consumers with that field's default. */
-function misspellingOf(record: AvroRecord, json: object, path: readonly (string | number)[]): string | undefined {
-  const { fields } = record;
-  // Java writes `boolean isActive` as "active".
-  const absent = fields
-    .filter(({ name, schema }) => !Object.hasOwn(json, name) && !JAVA_PRIMITIVES.has(schema.type))
-    .map(({ name }) => name);
-  if (absent.length === 0 || isOpaqueRecord(record)) return undefined;
-  for (const name of Object.keys(json)) {
-    const nearest = fields.some((field) => field.name === name) ? undefined : nearestName(name, absent);
-    if (nearest === undefined || !isMisspelling(name, nearest)) continue;
-    const remedy = `did you mean "${nearest}"? If not, give "${nearest}" too`;
-    return `the topic's schema has no field "${[...path, name].join(".")}": ${remedy}`;
-  }
-  return undefined;
 }
 
 /**

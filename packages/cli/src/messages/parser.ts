@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import type { ProducerMessage } from "@pulsewire/client";
 import { isProtobuf, storedIdentityOf, withFiller } from "@pulsewire/client/internal";
 import {
@@ -165,6 +166,7 @@ export class Parser {
         unlessThrown(() => formatJson(reader?.decode(bytes, key))) === formatJson(value);
       // The original bytes only apply if the value was not edited, and means the same in this schema.
       if (readsTheSame(codec)) return { value: bytes };
+      if (isGarbledForm(value, bytes, codec, key)) return { value: bytes };
       if (readsTheSame(writer)) {
         const isOtherVersion = writer?.schema.info?.type === codec.schema.info?.type;
         if (isOtherVersion && !codec.canEncode && mismatchOf(bytes, codec) === undefined) {
@@ -180,6 +182,12 @@ export class Parser {
       ? { value }
       : codec.encode(value, { warn: this.#warn, text: () => memberText(line, "value") });
   }
+}
+
+/** Whether a value is a payload's text with U+FFFD for its invalid UTF-8, as in a backup that 0.2.0 printed. */
+function isGarbledForm(value: unknown, payload: Buffer, codec: Codec, key: Buffer | undefined): boolean {
+  if (isUtf8(payload) || !/^(?:JSON|STRING)$/.test(codec.schema.info?.type ?? "")) return false;
+  return unlessThrown(() => formatJson(codec.decode(Buffer.from(payload.toString()), key))) === formatJson(value);
 }
 
 /** Keeps a Protobuf message that has only defaults, and so no bytes, from deleting its key. */

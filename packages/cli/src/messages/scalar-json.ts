@@ -11,12 +11,12 @@ export function longFromJson(json: unknown): unknown {
   return Number.isSafeInteger(json) ? BigInt(json as number) : json;
 }
 
-export function doubleFromJson(json: unknown, warn: Warn, name = "the value"): unknown {
+export function doubleFromJson(json: unknown, name = "the value"): unknown {
   if (typeof json !== "bigint" && typeof json !== "number") return isNonFinite(json) ? Number(json) : json;
   const number = Number(json);
   if (!Number.isFinite(number)) throw new TypeError(`${name} is too large for a double`);
   const isExact = typeof json === "number" || BigInt(number) === json || `${number}` === `${json}`;
-  if (!isExact) warn(`${name} is rounded to fit a double`);
+  if (!isExact) throw new TypeError(`${name} has more digits than a double keeps; to round it, append ".0"`);
   return number;
 }
 

@@ -40,8 +40,10 @@ Values are encoded with the topic's latest schema:
              "read". An empty one has only defaults, and gets a filler so that
              it does not delete its key
 
-If the schema drops a field, or rounds a number or time, the command warns once
-per cause. A topic without a schema gets those in the input's "schema" fields.
+A field that an Avro schema lacks makes a line bad. If the schema rounds a float
+or a time, the command warns once per cause.
+
+A topic without a schema gets those in the input's "schema" fields.
 The output of "read" is copied exactly to a topic with the same schema, or none.`,
   })
     .option("-k, --key <key>", "the key of messages that have none")
