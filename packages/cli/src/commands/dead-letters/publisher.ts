@@ -1,4 +1,4 @@
-import { identityOf, type Producer, Schema } from "@pulsewire/client";
+import { identityOf, type Producer, PulsarError, Schema } from "@pulsewire/client";
 import { internalsOf, isEncryptionRefusal, placeholderEncryption, ReplayProducer } from "@pulsewire/client/internal";
 import type { Context } from "../../context.ts";
 import { CommandError } from "../../errors.ts";
@@ -80,13 +80,9 @@ export class Publisher {
       origin?.onDeclared(schema);
       return created;
     };
-    const plain = this.#producers.get(topic) ?? connect();
-    this.#producers.set(topic, plain);
-    const producer = plain.catch((error: unknown) => {
+    const producer = producerOf(this.#producers, topic, connect).catch((error: unknown) => {
       if (encryptionContext === undefined || !isEncryptionRefusal(error)) throw error;
-      const encrypted = this.#encryptedProducers.get(topic) ?? connect(placeholderEncryption());
-      this.#encryptedProducers.set(topic, encrypted);
-      return encrypted;
+      return producerOf(this.#encryptedProducers, topic, () => connect(placeholderEncryption()));
     });
     const value = isNull ? null : data;
     const properties = replayPropertiesOf(message);
@@ -105,4 +101,19 @@ export class Publisher {
     this.#origins.set(topic, schemas);
     return schemas;
   }
+}
+
+/** Returns a topic's producer, in call order. A refused schema fails only the dead letter that connected with it. */
+function producerOf(
+  producers: Map<string, Promise<Producer<Uint8Array>>>,
+  topic: string,
+  connect: () => Promise<Producer<Uint8Array>>,
+): Promise<Producer<Uint8Array>> {
+  const producer =
+    producers.get(topic)?.catch((error: unknown) => {
+      if (!PulsarError.isPulsarError(error) || error.code !== "INCOMPATIBLE_SCHEMA") throw error;
+      return connect();
+    }) ?? connect();
+  producers.set(topic, producer);
+  return producer;
 }

@@ -78,8 +78,8 @@ async function prepare(context: CliContext, { versions, stored, partitions }: Om
   return {
     topic,
     countVersions: async () => (await admin.schemas.getAllSchemas(topic).catch(() => [])).length,
-    copies: async () =>
-      (await receive(consumer, stored.length)).map(({ data, schemaVersion }) => [
+    copies: async (count = stored.length) =>
+      (await receive(consumer, count)).map(({ data, schemaVersion }) => [
         Number(data.toString()),
         schemaVersion && Number(schemaVersionFromBytes(schemaVersion)),
       ]),
@@ -142,6 +142,14 @@ onEachBroker("the schemas of replayed dead letters", (behaviour) => {
     await setPolicy(context, "schemaCompatibilityStrategy", "FULL");
     expect(await replay(context)).toMatchObject({ code: 1, stderr: expect.stringMatching(/AVRO/) });
     expect(await countVersions()).toBe(1);
+  });
+
+  behaviour("hold up no later dead letter if the origin refuses the first", async (context) => {
+    await setUp(context);
+    const { copies } = await prepare(context, { versions: [avro], stored: [worker, avro, worker, avro, avro] });
+    await setPolicy(context, "schemaCompatibilityStrategy", "FULL");
+    expect(await replay(context)).toMatchObject({ code: 1, stderr: expect.stringContaining("2 dead letters could") });
+    expect((await copies(3)).map(([index]) => index)).toEqual([1, 3, 4]);
   });
 
   behaviour("are registered on the target of --to", async (context) => {
