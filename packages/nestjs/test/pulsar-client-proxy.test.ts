@@ -48,7 +48,7 @@ it("emits sendError when an event cannot be published", async () => {
   client.emit("orders", circular).subscribe({ error: () => {} });
   expect(await failed).toMatchObject({
     topic: "persistent://public/default/orders",
-    error: expect.any(TypeError) as unknown,
+    error: { code: "SCHEMA_SERIALIZATION" },
   });
   await client.close();
 });
@@ -70,9 +70,9 @@ it("reports each failed event of a batch and publishes the others", async () => 
   expect(receipts.map(({ messageId }) => messageId.batchIndex)).toEqual([0, 1]);
   const code = "INVALID_MESSAGE";
   await expect(firstValueFrom(proxy.emitBatch(topic, [3, invalid, 4, invalid]))).rejects.toMatchObject({ code });
-  await expect(firstValueFrom(proxy.emitBatch(topic, [circular, 5]))).rejects.toThrow(TypeError);
+  await expect(firstValueFrom(proxy.emitBatch(topic, [circular, 5]))).rejects.toThrow("circular");
   await proxy.close();
-  expect(failures).toMatchObject([{ code }, { code }, expect.any(TypeError)]);
+  expect(failures).toMatchObject([{ code }, { code }, { code: "SCHEMA_SERIALIZATION" }]);
   expect((await pulsar.topics.get(topic).messages()).map(({ text }) => text).join("")).toBe("12345");
   expect(send).not.toHaveBeenCalled();
 });

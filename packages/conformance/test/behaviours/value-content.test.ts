@@ -41,7 +41,8 @@ onEachBroker("the content of a value", (behaviour) => {
       "emit()": () => lastValueFrom(nest.emit(newTopic(), LOSSY)),
       "send()": () => lastValueFrom(nest.send(newTopic(), LOSSY)),
     };
-    for (const [name, send] of Object.entries(paths)) await expect(send(), name).rejects.toThrow(REFUSAL);
+    const refusal = { code: "SCHEMA_SERIALIZATION", message: expect.stringContaining(REFUSAL) };
+    for (const [name, send] of Object.entries(paths)) await expect(send(), name).rejects.toMatchObject(refusal);
   });
 
   behaviour("is never lost by a reply, and an error reply keeps its fields", async (context) => {

@@ -6,7 +6,7 @@ import {
   type Destination,
   type EmittedEvent,
   encodeInput,
-  encodePayload,
+  encodeUntyped,
   inRootContext,
   isReserved,
   type MarkedMessage,
@@ -481,7 +481,7 @@ export class PulsarClientProxy extends ClientProxy {
     }
     const parts = own && partsOf(to.definition);
     const { value } = record;
-    const payload = parts ? encodeInput(value, parts) : isEncoded ? { value, properties: {} } : encodePayload(value);
+    const payload = parts ? encodeInput(value, parts) : isEncoded ? { value, properties: {} } : encodeUntyped(value);
     return {
       ...options,
       value: payload.value,

@@ -52,6 +52,15 @@ export function encodeInput(
   }
 }
 
+/** Encodes the value of an event or request that has no schema. @throws SchemaSerializationError */
+export function encodeUntyped(value: unknown): Payload {
+  try {
+    return encodePayload(value);
+  } catch (error) {
+    throw toSchemaError(error);
+  }
+}
+
 /** @throws TypeError if the reply is invalid */
 export function encodeReply(value: unknown, schema: Schema<unknown>): Payload {
   try {
