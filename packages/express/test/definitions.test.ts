@@ -261,6 +261,19 @@ describe.each(EXPRESS_VERSIONS)("topic definitions on Express $version", ({ fram
     expect(await (await post(`${url}/ack`, { ackIds: [wrong.ackId] })).json()).toEqual({ expired: [] });
   });
 
+  it.each<[Schema<unknown>, unknown, string]>([
+    [Schema.double, Number.NaN, "f/gAAAAAAAA="],
+    [Schema.bytes, Buffer.of(0xff), "/w=="],
+  ])("gives a pull only the data of a value that text would change: %#", async (schema, value, data) => {
+    const { pulsar, app, url } = await setUp();
+    const topic = defineTopic({ name: broker.topic(), schema });
+    app.use(json, pulsar.pull({ allow: [{ topic, subscription: "s" }], authorize: () => true }));
+    await post(`${url}/s`, {});
+    await (await pulsar.client.createProducer({ topic })).send({ value });
+    const pulled = await (await post(`${url}/s?max=1&waitMs=10000`, {})).json();
+    expect(pulled).toMatchObject({ messages: [{ data, text: null }] });
+  });
+
   const avro = Schema.avro({ type: "record", name: "N", fields: [{ name: "n", type: "int" }] });
   it.each([
     { topic: defineTopic({ name: "avro", schema: avro }), value: { n: 1 }, data: '{"n":1}' },

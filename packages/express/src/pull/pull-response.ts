@@ -55,7 +55,7 @@ export class PullResponse {
     const { messageId, key, properties, publishTime, redeliveryCount, isNull } = message;
     const data = value?.data ?? (value === undefined ? message.data : Buffer.alloc(0));
     // JSON escapes the quotes of the text.
-    if (value !== undefined) this.#bytes += 2 * ("text" in value ? value.text : JSON.stringify(value)).length;
+    if (value !== undefined) this.#bytes += 2 * ("text" in value ? (value.text ?? "") : JSON.stringify(value)).length;
     this.#bytes += HEAP_BYTES.message + MAX_ESCAPE_LENGTH * (key?.length ?? 0);
     for (const name in properties) {
       this.#bytes += HEAP_BYTES.mapEntry + MAX_ESCAPE_LENGTH * (name.length + (properties[name]?.length ?? 0));

@@ -8,7 +8,6 @@ import {
   schemaOfDefinition,
   shownRow,
   shownValue,
-  toJsonText,
 } from "@pulsewire/client/internal";
 import {
   asBuffer,
@@ -30,13 +29,9 @@ export function textOfRow(row: unknown, definition: DefinitionParts | undefined)
   const value = definition === undefined ? row : definedRow(row, definition);
   if (value instanceof Uint8Array) return decodeUtf8(value, "the row");
   if (typeof value === "string") return value;
-  // A definition's schema has already decided what a row may hold.
-  const text =
-    definition === undefined && (typeof value === "object" || typeof value === "number")
-      ? formatValue(value)
-      : toJsonText(value);
-  if (text === undefined) throw new TypeError(wrongResult("snapshot", "strings or JSON values", value));
-  return text;
+  if (value === undefined || typeof value === "function" || typeof value === "symbol")
+    throw new TypeError(wrongResult("snapshot", "strings or JSON values", value));
+  return formatValue(value);
 }
 
 /** Identifies a row in the log. Its other columns may be private. */

@@ -165,3 +165,22 @@ it("sends a gap for a payload that is not UTF-8, and for a result or row that JS
   await producer.send({ value: Buffer.from(JSON.stringify(row)) });
   for (const page of pages) expect(await nextEvents(page, 2)).toEqual([GAP, "ada 1"]);
 });
+
+it("sends a gap for an Avro value or row with NaN, which JSON would turn into null", async () => {
+  const fields = [
+    { name: "user", type: "string" },
+    { name: "n", type: "double" },
+  ];
+  const topic = defineTopic({ name: broker.topic(), schema: Schema.avro({ type: "record", name: "Order", fields }) });
+  const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger: printedLines().logger });
+  const rows = [Number.NaN, 1].map((n) => ({ user: "ada", n }));
+  const app = express()
+    .get("/events", pulsar.sse.shared({ topic }))
+    .get("/rows", pulsar.sse.shared({ topic, snapshot: () => rows }));
+  const { url } = await serve(app);
+  const page = await EventClient.connect(`${url}/events`);
+  expect(await nextEvents(await EventClient.connect(`${url}/rows?${SNAPSHOTS}`), 2)).toEqual(["snapshot ada 1", GAP]);
+  const producer = await pulsar.client.createProducer({ topic });
+  for (const value of rows) await producer.send({ value });
+  expect(await nextEvents(page, 2)).toEqual([GAP, "ada 1"]);
+});
