@@ -6,7 +6,7 @@ import { otherForm } from "./scalars.ts";
 
 /** The fields in which Zod 4, ArkType, Valibot and Zod 3 list the issues of a union's branches. */
 interface Issue extends ValidationIssue {
-  readonly expected?: unknown;
+  readonly expected?: string | null;
   readonly errors?: readonly (Issue | readonly Issue[])[];
   readonly issues?: readonly Issue[];
   readonly unionErrors?: readonly { readonly issues: readonly Issue[] }[];
