@@ -289,7 +289,8 @@ const INPUTS: readonly Input[] = [
     title: "an Avro value whose key field gets its default",
     format: { schema: Schema.avro(record({ name: "customer", type: "string", default: "guest" })) },
     value: {},
-    result: { customer: "guest" },
+    result: { customer: "guest", [KEY]: undefined },
+    except: { "Avro keys": { customer: "guest" } },
     isInGate: true,
   },
 ];

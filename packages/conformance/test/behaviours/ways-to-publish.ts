@@ -16,7 +16,7 @@ import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { connectWebSocket } from "../../src/suite/web-socket.ts";
 
 /** The rows of the table in docs/reference/topics.md. */
-export const DIFFERENCES = ["Older bodies", "Parsed bodies", "No definition", "Command line"] as const;
+export const DIFFERENCES = ["Older bodies", "Parsed bodies", "Avro keys", "No definition", "Command line"] as const;
 export type Difference = (typeof DIFFERENCES)[number];
 
 /** A topic's definition, apart from its name and key. */
@@ -242,7 +242,7 @@ export const WAYS: Readonly<Record<string, Way>> = {
     "a validator",
   ),
   "the gateway": way(
-    ["Older bodies"],
+    ["Avro keys", "Older bodies"],
     plainPage(({ topic }) => topic),
   ),
 

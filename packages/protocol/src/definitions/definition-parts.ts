@@ -17,7 +17,7 @@ export type AnyDefinition = TopicDefinition | RequestDefinition;
  * @throws what the schema or the key function throws, or TypeError if `given` is another key
  */
 export type KeyedEncode = (
-  schema: Pick<Schema<unknown>, "encode"> & Partial<Pick<Schema<unknown>, "info" | "decode">>,
+  schema: Pick<Schema<unknown>, "encode">,
   value: unknown,
   given?: unknown,
 ) => { readonly payload: Uint8Array; readonly key: string | undefined };
