@@ -21,8 +21,8 @@ export interface ParsedBody {
   readonly raw?: unknown;
   /** Set if the parser keeps the digits of large integers. */
   readonly isLossless?: boolean;
-  /** Set if the body's bytes are known to be UTF-8. */
-  readonly isUtf8?: boolean;
+  /** Whether the body's bytes were UTF-8. Called only for a body with U+FFFD. */
+  readonly wasUtf8?: () => boolean;
   /** Says how the server can accept such a body. */
   readonly remedy: string;
 }
@@ -32,8 +32,8 @@ export interface ParsedBody {
  * refused, because an application may publish the other fields, or the raw body.
  */
 export function damageCheckOf(parsed: ParsedBody): DamageCheck | undefined {
-  const { body, isLossless, isUtf8, remedy } = parsed;
-  const isDoubtful = (leaf: unknown): boolean => (!isLossless && mayBeRounded(leaf)) || (!isUtf8 && isGarbled(leaf));
+  const { body, isLossless, wasUtf8, remedy } = parsed;
+  const isDoubtful = (leaf: unknown): boolean => (!isLossless && mayBeRounded(leaf)) || isGarbled(leaf);
   try {
     if (findLeaf(body, isDoubtful) === undefined) return undefined;
   } catch (cause) {
@@ -48,7 +48,7 @@ export function damageCheckOf(parsed: ParsedBody): DamageCheck | undefined {
   return (part) => {
     const rounded = isLossless ? undefined : roundedIn(part, parsed);
     if (rounded !== undefined) return problemAt((leaf) => leaf === rounded, ROUNDED);
-    return isUtf8 || findLeaf(part, isGarbled) === undefined ? undefined : problemAt(isGarbled, GARBLED);
+    return findLeaf(part, isGarbled) === undefined || wasUtf8?.() ? undefined : problemAt(isGarbled, GARBLED);
   };
 }
 
@@ -93,9 +93,14 @@ function digitsIn(leaf: unknown): string[] {
  */
 export function jsonAsFormProblemOf(body: unknown): Problem | undefined {
   if (!isRecord(body) || body instanceof Uint8Array) return undefined;
-  const isMisread = (name: string): boolean =>
-    JSON_START.test(name) && (isJson(name) ? body[name] === "" : OBJECT_START.test(name));
-  if (!Object.keys(body).some(isMisread)) return undefined;
+  const names = Object.keys(body);
+  const isMisread = (name: string): boolean => {
+    if (!JSON_START.test(name)) return false;
+    if (OBJECT_START.test(name)) return body[name] === "" || !isJson(name);
+    // A form may have fields such as `[0]`.
+    return names.length === 1 && body[name] === "" && isJson(name);
+  };
+  if (!names.some(isMisread)) return undefined;
   const detail = "The body is JSON, but its Content-Type is that of a form. Send Content-Type: application/json.";
   return { status: 415, code: "JSON_SENT_AS_FORM", detail };
 }

@@ -1,9 +1,11 @@
 import { isUtf8 } from "node:buffer";
-import { damageCheckOf } from "@pulsewire/client/internal";
+import { damageCheckOf, toJsonText } from "@pulsewire/client/internal";
 import type { Request } from "express";
+import { declaresJson } from "../http/charset.ts";
 import { toHttpProblem } from "../http/problem-of.ts";
 import { isLossless } from "./lossless-json.ts";
 import { knownBytes } from "./raw-body.ts";
+import { declaredLength } from "./request-body.ts";
 
 const remedy = "to accept it, the server needs express.raw(), with losslessJson() for JSON";
 
@@ -17,7 +19,7 @@ export function intactCheckOf(request: Request): RequireIntact {
     body: request.body,
     raw: bytes ?? Reflect.get(request, "rawBody"),
     isLossless: isLossless(request),
-    isUtf8: bytes !== undefined && isUtf8(bytes),
+    wasUtf8: () => (bytes === undefined ? hasDeclaredLength(request) : isUtf8(bytes)),
     remedy,
   });
   return (...parts) => {
@@ -26,4 +28,16 @@ export function intactCheckOf(request: Request): RequireIntact {
       if (problem !== undefined) throw toHttpProblem(problem);
     }
   };
+}
+
+/** U+FFFD takes three bytes, and an invalid byte only one. So a garbled body has grown beyond its Content-Length. */
+function hasDeclaredLength(request: Request): boolean {
+  const { body } = request;
+  if (!declaresJson(request)) return typeof body === "string" && Buffer.byteLength(body) === declaredLength(request);
+  try {
+    return Buffer.byteLength(toJsonText(body) ?? "") === declaredLength(request);
+  } catch {
+    // Middleware has replaced the parser's result.
+    return false;
+  }
 }

@@ -22,7 +22,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
   const lossless = [framework.raw({ type: "json" }), losslessJson()];
 
   /** Posts a body, and returns the problem or the stored text. */
-  async function publish(parsers: RequestHandler[], way: Route | Handler, body: string, headers = {}) {
+  async function publish(parsers: RequestHandler[], way: Route | Handler, body: string | Buffer, headers = {}) {
     const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl });
     const name = broker.topic();
     const app = framework().use(parsers, pulsar.middleware());
@@ -64,16 +64,17 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     ["an id that the body also has as a string", [json], picked, twice, '{"name":"9007199254740994"}'],
     ["a raw body with large integers", [keeping], { body: "raw" }, `[${ID},9007199254740994]`],
     ["a large integer after losslessJson()", lossless, { key: id }, LONG],
+    ["U+FFFD in compact JSON", [json], {}, '{"name":"Zoë \uFFFD","n":[1.5]}'],
     ["U+FFFD after losslessJson()", lossless, {}, '{"name":"\uFFFD"}'],
-    ["U+FFFD if the parser has kept the bytes", [keeping], {}, '{"name":"\uFFFD"}'],
-    ["other fields than one with U+FFFD", [json], picked, '{"name":"a","note":"\uFFFD"}', '{"name":"a"}'],
+    ["U+FFFD if the parser has kept the bytes", [keeping], {}, '{"name": "\uFFFD"}', '{"name":"\uFFFD"}'],
+    ["other fields than one with U+FFFD", [json], picked, '{"name":"a", "note":"\uFFFD"}', '{"name":"a"}'],
     ["JSON whose keys are JSON", [json], {}, '{"{\\"a\\":1}":""}'],
   ])("stores %s", async (_, parsers, route, body, stored = body) => {
     expect(await publish(parsers, route, body)).toBe(stored);
   });
 
-  it("refuses U+FFFD in the name of a field", async () => {
-    expect(await publish([json], {}, '{"\uFFFD":{}}')).toMatchObject({ status: 422 });
+  it.each(['{"é":{}}', '{"name":"Zoë"}', '{"id": 1, "name": "Zoë"}'])("refuses %s in Latin-1", async (body) => {
+    expect(await publish([json], {}, Buffer.from(body, "latin1"))).toMatchObject({ status: 422 });
   });
 
   describe.each([true, false])("and extended: %s", (extended) => {
@@ -90,6 +91,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
 
     it("stores a form, also if a field holds JSON", async () => {
       expect(await publish(form, {}, 'payload={"a":1}&{name}=', FORM)).toBe('{"payload":"{\\"a\\":1}","{name}":""}');
+      expect(await publish(form, {}, "[0]=&[1]=a", FORM)).toBeTypeOf("string");
       expect(await publish(form, { isDefined: true }, "submit=Save", FORM)).toBe('{"newsletter":true}');
     });
   });
