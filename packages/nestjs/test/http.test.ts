@@ -28,7 +28,7 @@ import {
   Schema,
   TimeoutError,
 } from "@pulsewire/client";
-import { defineRequest, defineTopic } from "@pulsewire/protocol/topics";
+import { defineRequest, defineTopic, exactDecimals } from "@pulsewire/protocol/topics";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
 import {
@@ -300,6 +300,14 @@ describe.for([
   it.for(["orders", "raw"])("the pipe refuses Latin-1 in %s", async (path) => {
     const { status } = await call(path, Buffer.from(`{"id":7,${at},"note":"Zoë"}`, "latin1"));
     expect([400, 422]).toContain(status);
+  });
+
+  it("the pipe keeps or refuses a long decimal for exactDecimals()", async () => {
+    const validator = exactDecimals(z.object({ price: z.union([z.number(), z.string()]) }));
+    const pipe = new PulsarBodyPipe(defineTopic({ name: "prices", validator, avroDefinition: false }));
+    const json = '{"price":0.1234567890123456789}';
+    expect(await pipe.transform(Buffer.from(json))).toEqual({ price: "0.1234567890123456789" });
+    await expect(pipe.transform(JSON.parse(json))).rejects.toMatchObject({ response: mismatch("/price") });
   });
 
   it("the pipe logs a validator's own exception, and hides it from the caller", async () => {

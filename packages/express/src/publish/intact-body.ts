@@ -1,10 +1,11 @@
 import { isUtf8 } from "node:buffer";
-import { damageCheckOf, toJsonText } from "@pulsewire/client/internal";
+import { damageCheckOf, toJsonText, withExactDecimals } from "@pulsewire/client/internal";
+import { hasExactDecimals } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { declaresJson } from "../http/charset.ts";
 import { toHttpProblem } from "../http/problem-of.ts";
 import { isLossless } from "./lossless-json.ts";
-import { knownBytes } from "./raw-body.ts";
+import { keptBody, knownBytes } from "./raw-body.ts";
 import { declaredLength } from "./request-body.ts";
 
 const remedy = "to accept it, the server needs express.raw(), with losslessJson() for JSON";
@@ -28,6 +29,15 @@ export function intactCheckOf(request: Request): RequireIntact {
       if (problem !== undefined) throw toHttpProblem(problem);
     }
   };
+}
+
+/** Restores the body's long decimals if one of the validators has `exactDecimals()`. @throws HttpProblem 422 */
+export function exactValue(request: Request, value: unknown, ...validators: (object | undefined)[]): unknown {
+  const validator = validators.find(hasExactDecimals);
+  if (validator === undefined || !(isLossless(request) || declaresJson(request))) return value;
+  const result = withExactDecimals(validator, value, { body: request.body, json: keptBody(request), remedy });
+  if (result.problem !== undefined) throw toHttpProblem(result.problem);
+  return result.value;
 }
 
 /** U+FFFD takes three bytes, and an invalid byte only one. So a garbled body has grown beyond its Content-Length. */

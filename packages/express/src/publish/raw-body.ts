@@ -27,10 +27,15 @@ export function knownBytes(request: Request): Buffer | undefined {
   return kept instanceof Uint8Array ? Buffer.from(kept.buffer, kept.byteOffset, kept.length) : recovered.get(request);
 }
 
+/** Returns the body as it came, if a parser kept it. */
+export function keptBody(request: Request): Buffer | string | undefined {
+  return knownBytes(request) ?? texts.get(request);
+}
+
 /** @throws HttpProblem if a parser has read JSON as a form, or has read JSON that {@link requireUtf8} refuses */
 export function checkJsonBody(request: Request): void {
   if (declaresJson(request)) {
-    const body = knownBytes(request) ?? texts.get(request);
+    const body = keptBody(request);
     if (body !== undefined || !isUnparsed(request)) requireUtf8(request, body ?? request.body);
     return;
   }

@@ -3,6 +3,8 @@ import {
   convertInput,
   decodeJsonText,
   firstIssuesOf,
+  hasExactDecimals,
+  jsonFor,
   parseJson,
   placeOf,
   type StandardValidator,
@@ -82,16 +84,17 @@ function convertAndValidate(
  * Parses bytes as JSON if the validator describes an object or an array. It would otherwise take the Buffer for an object
  * without fields, and return its defaults.
  *
+ * @param next the validator that gets the output
  * @throws HttpProblem 400 or 415 if the bytes are not JSON in UTF-8
  */
-export function inputFor(validator: Validator, value: unknown, request: Request): unknown {
+export function inputFor(validator: Validator, value: unknown, request: Request, next: object | undefined): unknown {
   if (!(value instanceof Uint8Array && "~standard" in validator)) return value;
   const { containers, isOpaque } = placeOf(validator);
   // A function that sees the value first may parse it by itself.
   if (containers.length === 0 || isOpaque) return value;
   checkJsonBytes(request, value);
   try {
-    return parseJson(decodeJsonText(value));
+    return parseJson(jsonFor(hasExactDecimals(next) ? next : validator, decodeJsonText(value)));
   } catch (cause) {
     throw toHttpProblem(invalidJson(cause as Error));
   }

@@ -1,6 +1,6 @@
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { Schema } from "@pulsewire/client";
-import { defineTopic } from "@pulsewire/protocol/topics";
+import { defineTopic, exactDecimals } from "@pulsewire/protocol/topics";
 import type { Request, RequestHandler } from "express";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { z } from "zod";
@@ -13,7 +13,7 @@ const LONG = `{"name":"a","ids":[1,${ID}]}`;
 const FORM = { "Content-Type": "application/x-www-form-urlencoded" };
 const preferences = z.object({ newsletter: z.coerce.boolean().default(true) });
 
-type Route = Partial<PublishOptions<never>> & { readonly isDefined?: true };
+type Route = Partial<PublishOptions<never>> & { readonly validator?: z.ZodType };
 type Handler = (request: Request, topic: string) => Promise<unknown>;
 
 describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
@@ -29,8 +29,8 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     if (typeof way === "function") {
       app.use((request, response, next) => way(request, name).then(() => response.status(202).json({}), next));
     } else {
-      const { isDefined, ...route } = way;
-      const topic = isDefined ? defineTopic({ name, validator: preferences }) : name;
+      const { validator, ...route } = way;
+      const topic = validator ? defineTopic({ name, validator, avroDefinition: false }) : name;
       app.use(pulsar.publish({ topic, ...route } as never));
     }
     const answer = await read(await post((await serve(app.use(pulsar.errorHandler()))).url, body, headers));
@@ -77,6 +77,37 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     expect(await publish([json], {}, Buffer.from(body, "latin1"))).toMatchObject({ status: 422 });
   });
 
+  describe("and exactDecimals()", () => {
+    const PRICE = '{"price":0.1234567890123456789}';
+    const fields = () => z.object({ price: z.union([z.number(), z.string()]) });
+    const validator = exactDecimals(fields());
+    const defined = (name = broker.topic()) => defineTopic({ name, validator, avroDefinition: false });
+    const refusal = { status: 422, errors: [{ pointer: "/price" }] };
+
+    it.each<[string, Route | Handler]>([
+      ["a definition", { validator }],
+      ["a definition after validate", { validator, validate: fields() }],
+      ["validate", { validate: validator }],
+      ["a schema", { schema: Schema.json({ validator, definition: false }) }],
+      ["request.pulsar", ({ pulsar, body }, topic) => pulsar.publish(defined(topic), body)],
+    ])("keeps or refuses a long decimal for %s", async (_, way) => {
+      for (const parsers of [lossless, [keeping], lossless.slice(0, 1)])
+        expect(await publish(parsers, way, PRICE)).toBe('{"price":"0.1234567890123456789"}');
+      expect(await publish([json], way, PRICE)).toMatchObject(refusal);
+      expect(await publish([json], way, '{"price":19.90}')).toBe('{"price":19.9}');
+    });
+
+    it("refuses a long decimal in a changed body, but not beside the published fields", async () => {
+      const change: RequestHandler = ({ body }, _response, next) => {
+        body.user = "ada";
+        next();
+      };
+      expect(await publish([...lossless, change], { validator }, PRICE)).toMatchObject(refusal);
+      expect(await publish(lossless, { validator, body: ({ body }) => ({ ...body }) }, PRICE)).toMatchObject(refusal);
+      expect(await publish(lossless, { validator, body: () => ({ price: 1 / 3 }) }, PRICE)).toBe(`{"price":${1 / 3}}`);
+    });
+  });
+
   describe.each([true, false])("and extended: %s", (extended) => {
     const form = [framework.urlencoded({ extended })];
 
@@ -84,7 +115,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
       "refuses %j as a form",
       async (body) => {
         const handler: Handler = ({ pulsar, body }, topic) => pulsar.publish(topic, { name: body.name });
-        for (const way of [{}, { isDefined: true }, { validate: preferences }, picked, handler] as const)
+        for (const way of [{}, { validator: preferences }, { validate: preferences }, picked, handler] as const)
           expect(await publish(form, way, body, FORM)).toMatchObject({ status: 415, code: "JSON_SENT_AS_FORM" });
       },
     );
@@ -92,7 +123,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     it("stores a form, also if a field holds JSON", async () => {
       expect(await publish(form, {}, 'payload={"a":1}&{name}=', FORM)).toBe('{"payload":"{\\"a\\":1}","{name}":""}');
       expect(await publish(form, {}, "[0]=&[1]=a", FORM)).toBeTypeOf("string");
-      expect(await publish(form, { isDefined: true }, "submit=Save", FORM)).toBe('{"newsletter":true}');
+      expect(await publish(form, { validator: preferences }, "submit=Save", FORM)).toBe('{"newsletter":true}');
     });
   });
 });

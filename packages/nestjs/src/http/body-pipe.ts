@@ -4,8 +4,22 @@ import {
   UnprocessableEntityException,
   UnsupportedMediaTypeException,
 } from "@nestjs/common";
-import { bodyOfProblem, checkBody, damageCheckOf, jsonAsFormProblemOf, type Problem } from "@pulsewire/client/internal";
-import { type DefinitionParts, formatProblem, invalidOption, partsOf } from "@pulsewire/protocol/internal";
+import {
+  bodyOfProblem,
+  checkBody,
+  damageCheckOf,
+  jsonAsFormProblemOf,
+  type Problem,
+  validatorOf,
+  withExactDecimals,
+} from "@pulsewire/client/internal";
+import {
+  type DefinitionParts,
+  formatProblem,
+  hasExactDecimals,
+  invalidOption,
+  partsOf,
+} from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
 import { httpLog } from "./http-log.ts";
 
@@ -53,6 +67,11 @@ export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, P
     const problem =
       body === undefined ? NO_BODY : (jsonAsFormProblemOf(body) ?? damageCheckOf({ body, remedy })?.(body));
     if (problem !== undefined) throw exceptionOf(problem);
+    const validator = validatorOf(this.#parts);
+    const rounding = hasExactDecimals(validator)
+      ? withExactDecimals(validator, body, { body, remedy }).problem
+      : undefined;
+    if (rounding !== undefined) throw exceptionOf(rounding);
     await this.#parts.schema.load?.();
     const result = checkBody(this.#parts, body);
     if (result.problem === undefined) return result.value as Value;

@@ -24,6 +24,10 @@ export function exactDecimals<V extends StandardValidator>(validator: V): V {
   return Object.defineProperty(validator, QUOTE_DECIMALS, { value: quoteRoundedDecimals, configurable: true });
 }
 
+export function hasExactDecimals(validator: object | undefined): validator is object {
+  return validator !== undefined && QUOTE_DECIMALS in validator;
+}
+
 /** Returns the JSON to parse for a validator. */
 export function jsonFor(validator: object, json: string): string {
   return (validator as { [QUOTE_DECIMALS]?: typeof quoteRoundedDecimals })[QUOTE_DECIMALS]?.(json) ?? json;
