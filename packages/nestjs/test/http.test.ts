@@ -310,6 +310,13 @@ describe.for([
     await expect(pipe.transform(JSON.parse(json))).rejects.toMatchObject({ response: mismatch("/price") });
   });
 
+  it("the pipe accepts a date that differs on every run", async () => {
+    let time = 0;
+    const validator = z.object({ at: z.date().transform(() => new Date(++time)) });
+    const pipe = new PulsarBodyPipe(defineTopic({ name: "times", validator, avroDefinition: false }));
+    expect(await pipe.transform({ at: "2030-01-31T12:00:00Z" })).toEqual({ at: expect.any(Date) });
+  });
+
   it("the pipe logs a validator's own exception, and hides it from the caller", async () => {
     expect((await call("faulty", "{}")).body).toEqual(mismatch());
     expect(logged).toEqual([expect.stringMatching(/the pipe for faulty failed: .*broker-7/u)]);

@@ -28,8 +28,6 @@ interface Input {
   readonly result?: Result;
   /** The results of the ways that may differ. A function chooses by the way's name. */
   readonly except?: Partial<Record<Difference, Result | ((way: string) => Result)>>;
-  /** The validator's output is not its input, so the compiler refuses to publish the result of a pipe. */
-  readonly hasOtherOutput?: true;
   readonly isInGate?: true;
 }
 
@@ -98,7 +96,22 @@ const INPUTS: readonly Input[] = [
     title: "a string that is transformed to a date",
     format: { ...order({ at: z.iso.datetime().transform((text) => new Date(text)) }), avroDefinition: withCustomer() },
     value: { customer, at: at.toISOString() },
-    hasOtherOutput: true,
+    except: { "Second validation": REFUSED },
+    isInGate: true,
+  },
+  {
+    title: "a string that is transformed to a date, with a fallback",
+    format: {
+      ...order({
+        at: z.iso
+          .datetime()
+          .transform((text) => new Date(text))
+          .catch(new Date(0)),
+      }),
+      avroDefinition: withCustomer(),
+    },
+    value: { customer, at: at.toISOString() },
+    except: { "Second validation": REFUSED },
     isInGate: true,
   },
   {
@@ -221,7 +234,7 @@ const INPUTS: readonly Input[] = [
       avroDefinition: withCustomer(),
     },
     value: { customer, slot: { at }, since: at.toISOString() },
-    hasOtherOutput: true,
+    except: { "Second validation": REFUSED },
     isInGate: true,
   },
   {
@@ -295,8 +308,7 @@ const INPUTS: readonly Input[] = [
   },
 ];
 
-function applies(name: string, { needs, has }: Way, { format, except = {}, hasOtherOutput }: Input): boolean {
-  if (hasOtherOutput && name.startsWith("PulsarBodyPipe")) return false;
+function applies({ needs, has }: Way, { format, except = {} }: Input): boolean {
   // The command checks a value against the registered schema, which has its own tests.
   if (has.includes("Command line")) return "Command line" in except;
   const { validator, whenMissing, avroDefinition: definition }: Format = format;
@@ -346,7 +358,7 @@ onEachBroker("every way to publish", (behaviour) => {
         const producer = await parts.client.createProducer({ topic: parts.topic });
         const reader = await parts.client.createReader({ topic: context.topic, startMessageId: "earliest" });
 
-        const ways = Object.entries(WAYS).filter(([name, way]) => applies(name, way, input));
+        const ways = Object.entries(WAYS).filter(([, way]) => applies(way, input));
         const results: Record<string, unknown> = {};
         for (const [name, { publish }] of ways) {
           results[name] = await publish(parts, input.value).then(async () => {

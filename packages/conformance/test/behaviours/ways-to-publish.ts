@@ -16,7 +16,14 @@ import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { connectWebSocket } from "../../src/suite/web-socket.ts";
 
 /** The rows of the table in docs/reference/topics.md. */
-export const DIFFERENCES = ["Older bodies", "Parsed bodies", "Avro keys", "No definition", "Command line"] as const;
+export const DIFFERENCES = [
+  "Older bodies",
+  "Parsed bodies",
+  "Second validation",
+  "Avro keys",
+  "No definition",
+  "Command line",
+] as const;
 export type Difference = (typeof DIFFERENCES)[number];
 
 /** A topic's definition, apart from its name and key. */
@@ -232,11 +239,12 @@ export const WAYS: Readonly<Record<string, Way>> = {
     ["Older bodies"],
     inHandler(({ pulsar, body }, { topic }) => pulsar.publish(topic, body)),
   ),
-  "PulsarBodyPipe and publishTo()": way(["Parsed bodies", "Older bodies"], async ({ proxy, topic }, value) =>
-    proxy.publishTo(topic, await piped(topic, value)),
+  "PulsarBodyPipe and publishTo()": way(
+    ["Second validation", "Parsed bodies", "Older bodies"],
+    async ({ proxy, topic }, value) => proxy.publishTo(topic, await piped(topic, value)),
   ),
   "PulsarBodyPipe and requestFrom()": way(
-    ["Parsed bodies", "Older bodies"],
+    ["Second validation", "Parsed bodies", "Older bodies"],
     ({ caller, request }, value) =>
       request(async (to, signal) => caller.requestFrom(to, await piped(to, value), { signal })),
     "a validator",
@@ -257,7 +265,7 @@ export const WAYS: Readonly<Record<string, Way>> = {
     "a JSON schema",
   ),
   "PulsarBodyPipe with such a definition": way(
-    ["Parsed bodies", "Older bodies"],
+    ["Second validation", "Parsed bodies", "Older bodies"],
     async ({ proxy, withSchema }, value) => {
       const topic = withSchema();
       await proxy.publishTo(topic, await piped(topic, value));

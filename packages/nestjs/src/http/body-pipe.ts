@@ -10,6 +10,7 @@ import {
   damageCheckOf,
   jsonAsFormProblemOf,
   type Problem,
+  secondValidationProblemOf,
   validatorOf,
   withExactDecimals,
 } from "@pulsewire/client/internal";
@@ -74,12 +75,15 @@ export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, P
     if (rounding !== undefined) throw exceptionOf(rounding);
     await this.#parts.schema.load?.();
     const result = checkBody(this.#parts, body);
-    if (result.problem === undefined) return result.value as Value;
-    if (result.isFault) {
-      const what = `the pipe for ${this.#name} failed`;
-      httpLog.failure("exception", "PULSEWIRE_CALLBACK_FAILED", what, result.problem.cause);
-    }
-    throw exceptionOf(result.problem);
+    if (result.problem !== undefined) throw result.isFault ? this.#fault(result.problem) : exceptionOf(result.problem);
+    const change = secondValidationProblemOf(this.#parts, body, result);
+    if (change !== undefined) throw this.#fault(change);
+    return result.value as Value;
+  }
+
+  #fault(problem: Problem): Error {
+    httpLog.failure("exception", "PULSEWIRE_CALLBACK_FAILED", `the pipe for ${this.#name} failed`, problem.cause);
+    return exceptionOf(problem);
   }
 }
 
