@@ -203,7 +203,7 @@ export const WAYS: Readonly<Record<string, Way>> = {
     ({ caller, request }, value) => request((to, signal) => caller.requestFrom(to, value, { signal })),
     "a validator",
   ),
-  "a page with the definition": way([], async ({ page, topic }, value) => {
+  "a page with the definition": way(["Avro keys"], async ({ page, topic }, value) => {
     await using producer = await page(topic).createProducer({ topic });
     await producer.send({ value });
   }),
