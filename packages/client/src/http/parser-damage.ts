@@ -53,7 +53,7 @@ export function damageCheckOf(parsed: ParsedBody): DamageCheck | undefined {
 }
 
 /** From 1e21 on, JSON has an exponent, which is never read as a bigint. */
-function mayBeRounded(leaf: unknown): leaf is number {
+export function mayBeRounded(leaf: unknown): leaf is number {
   return typeof leaf === "number" && Math.abs(leaf) > Number.MAX_SAFE_INTEGER && Math.abs(leaf) < 1e21;
 }
 

@@ -5,6 +5,7 @@ import {
   firstIssuesOf,
   hasExactDecimals,
   jsonFor,
+  PARSED_BODY,
   parseJson,
   placeOf,
   type StandardValidator,
@@ -15,6 +16,7 @@ import type { Request } from "express";
 import { type Callbacks, wrongResult } from "../http/callbacks.ts";
 import { HttpProblem } from "../http/http-problem.ts";
 import { toHttpProblem } from "../http/problem-of.ts";
+import { withBigints } from "./long-integers.ts";
 import { checkJsonBytes } from "./raw-body.ts";
 
 /** A single validation error. */
@@ -71,7 +73,7 @@ function convertAndValidate(
 ): unknown {
   let input: unknown;
   try {
-    input = convertInput({ validator, maxValidationBytes }, value);
+    input = convertInput({ validator, maxValidationBytes }, withBigints(value), PARSED_BODY);
   } catch (error) {
     const issues = firstIssuesOf(error);
     if (issues === undefined) throw error;

@@ -57,6 +57,8 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     expect(await publish([json], way, LONG)).toMatchObject({ status: 422, errors });
   });
 
+  const ids = z.object({ id: z.bigint(), ids: z.array(z.coerce.bigint()), size: z.number() });
+  const alike = '{"id":1152921504606847000,"ids":[-1152921504606847000],"size":1152921504606847000}';
   const twice = '{"id":9007199254740994,"name":"9007199254740994"}';
   it.each<[string, RequestHandler[], Route, string, string?]>([
     ["safe and huge numbers", [json], {}, '{"n":9007199254740991,"mass":5e+24}'],
@@ -64,6 +66,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     ["an id that the body also has as a string", [json], picked, twice, '{"name":"9007199254740994"}'],
     ["a raw body with large integers", [keeping], { body: "raw" }, `[${ID},9007199254740994]`],
     ["a large integer after losslessJson()", lossless, { key: id }, LONG],
+    ["an id that a number prints alike, for validate", lossless, { validate: ids }, alike],
     ["U+FFFD in compact JSON", [json], {}, '{"name":"Zoë \uFFFD","n":[1.5]}'],
     ["U+FFFD after losslessJson()", lossless, {}, '{"name":"\uFFFD"}'],
     ["U+FFFD if the parser has kept the bytes", [keeping], {}, '{"name": "\uFFFD"}', '{"name":"\uFFFD"}'],

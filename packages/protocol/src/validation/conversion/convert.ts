@@ -13,11 +13,13 @@ import type { Container, Part, Place } from "./structure.ts";
 
 /** An application's own value, which must not change. */
 export const VALUE = 0;
+/** A parsed body, which must not change either. Its bigints may stand for large numbers. */
+export const BODY = 1;
 /** A publisher's JSON, in which a missing field may be misspelt, and a null may have been NaN. */
-export const INPUT = 1;
+export const INPUT = 2;
 /** A message's JSON, whose writer may have omitted a null, or written one for a field that is not set. */
-export const STORED = 2;
-export type Source = typeof VALUE | typeof INPUT | typeof STORED;
+export const STORED = 3;
+export type Source = typeof VALUE | typeof BODY | typeof INPUT | typeof STORED;
 
 /** Whether a field stays null or missing, although its validator will reject that. */
 export type Keeps = (parent: Fields, key: string) => unknown;
@@ -35,7 +37,7 @@ export function convert(
 ): readonly [value: unknown, isOpaque: unknown] {
   const limit = { value: root, maxValidationBytes, spentBytes: 0 };
   // A supplier gets its object as it is stored.
-  let isInPlace = source !== VALUE && !suppliers?.size;
+  let isInPlace = source >= INPUT && !suppliers?.size;
   /** The sum of the costs of the changes, by which a union ranks its branches. */
   let cost = 0;
   let addedNulls = 0;
