@@ -203,7 +203,7 @@ describe("a null", () => {
       for (const [path, value] of [
         ["a", { a: null, list: [] }],
         ["list.1", { a: 1, list: [1, null] }],
-      ]) {
+      ] as const) {
         const message = `${path}: null is not allowed, because it would be coerced`;
         expect(() => codec.decode(bytes(value))).toThrow(message);
         expect(() => codec.encode(value)).toThrow(message);

@@ -38,7 +38,7 @@ function findLoss(value: unknown, name: string | number): Loss | undefined {
     // Moment, Day.js and Luxon mark an invalid date as Date does.
     if (part === null && Number.isNaN(value?.valueOf?.())) return ["Invalid Date"];
   }
-  if (!isContainer(part)) return typeof part === "number" && !Number.isFinite(part) ? [`${part}`] : undefined;
+  if (!isContainer(part)) return typeof part === "number" && !Number.isFinite(part) ? [part] : undefined;
   if (Array.isArray(part)) {
     for (let index = 0; index < part.length; index++) {
       const item: unknown = part[index];

@@ -23,10 +23,10 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
   else if (def.coerce) place.coerces = true;
   else if (inner || isOptional || type === "null") {
     place.isOptional ||= isOptional;
-    place.hasDefault ||= /fault$/.test(type) || (isOptional && def.default !== undefined);
+    place.hasDefault ||= type.endsWith("fault") || (isOptional && def.default !== undefined);
     // A wrapper such as nonNullable() takes back a part of what its inner schema accepts.
-    place.isOpaque ||= /^non/.test(type);
-    if (/^null/.test(type)) addLiteral(place, null);
+    place.isOpaque ||= type.startsWith("non");
+    if (type.startsWith("null")) addLiteral(place, null);
     if (inner) add(inner);
   } else if (/^(?:string|number|boolean|bigint|date|never)$/.test(type)) place.types.add(type);
   else if (/^(?:any|unknown)$/.test(type)) {
@@ -50,7 +50,7 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
   } else if (/^(?:array|tuple)$/.test(type)) {
     const rest = def.element ?? def.item ?? def.rest ?? def.type;
     place.containers.push(container(true, listParts(def.items), listParts([isSchema(rest) && rest])));
-  } else if (/^intersect/.test(type)) {
+  } else if (type.startsWith("intersect")) {
     place.containers.push(container(undefined, [], listParts(def.options ?? [def.left, def.right])));
     // The sides may also share a scalar or null, which only the validator can tell.
     addAny(place);
