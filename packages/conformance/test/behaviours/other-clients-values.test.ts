@@ -13,7 +13,7 @@ const java = Schema.json<object>({ definition: { type: "record", name: "Order", 
 const validator = z.object({ customer: z.string(), count: z.number() });
 
 /** These declare no schema that is derived from the validator. */
-const OTHERS = ["a route with validate", "pulsewire produce"];
+const OTHERS = ["a route with validate", "a route with an asynchronous validate", "pulsewire produce"];
 
 onEachBroker("a value that does not fit another client's schema", (behaviour) => {
   behaviour("is refused by every way to publish", async (context) => {
