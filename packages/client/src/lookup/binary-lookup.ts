@@ -3,7 +3,6 @@ import {
   type KeyValue,
   LookupType,
   PartitionedMetadataLookupType,
-  schemaInfoFromWire,
   TopicsMode,
 } from "@pulsewire/protocol";
 import { waitFor } from "@pulsewire/protocol/internal";
@@ -15,6 +14,7 @@ import { BaseLookup, type LookupCall, type LookupSettings } from "./base-lookup.
 import { selectBrokerUrl } from "./broker-url.ts";
 import type { LookupService, PartitionsOptions, TopicSchema, TopicsOfNamespaceOptions } from "./lookup-service.ts";
 import { guardPartitionsRequest } from "./missing-namespace.ts";
+import { requestSchema } from "./request-schema.ts";
 
 /**
  * Looks up topics over the binary protocol, starting at a service URL host and following redirects.
@@ -103,12 +103,7 @@ export class BinaryLookup extends BaseLookup implements LookupService {
   ): Promise<TopicSchema | undefined> {
     return this.run(topic, undefined, async (call) => {
       const connection = await this.#connect({ logical: call.host, physical: call.host }, call);
-      const options = { topic, timeoutMs: this.remainingMs(call) };
-      const response = await connection.request("GET_SCHEMA", { topic, schemaVersion }, options);
-      if (response.schema === undefined) return undefined;
-      // Copied because it outlives the read buffer.
-      const version = response.schemaVersion === undefined ? undefined : Uint8Array.from(response.schemaVersion);
-      return { info: schemaInfoFromWire(response.schema), version };
+      return requestSchema(connection, topic, schemaVersion, { timeoutMs: this.remainingMs(call) });
     });
   }
 

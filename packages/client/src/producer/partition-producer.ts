@@ -14,11 +14,13 @@ import type { SessionStateName } from "../core/client-context.ts";
 import { detachTimeoutMsOf } from "../core/close-timeouts.ts";
 import { AlreadyClosedError, PulsarError, TimeoutError } from "../errors.ts";
 import { type HiddenSendOptions, WHILE_DISCONNECTED } from "../hidden-options/sending.ts";
+import { requestSchema } from "../lookup/request-schema.ts";
 import { generateProducerName } from "../message-identity.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { registerSchema } from "../schema/register-schema.ts";
 import { requestAfterRejection } from "../schema/request-after-rejection.ts";
 import type { PayloadCheck } from "../schema/schema-adapter.ts";
+import type { SchemaTarget } from "../schema/topic-versions.ts";
 import { Session } from "../session/session.ts";
 import type { AttachAttempt, Attachment } from "../session/session-types.ts";
 import { type ProducerStatistics, ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
@@ -314,7 +316,11 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
         },
         { timeoutMs: attempt.timeoutMs, signal: attempt.signal, onQueued: attempt.onQueued, topic, producerName },
       );
-    const { lookup, logger } = this.#settings.context;
+    const { logger } = this.#settings.context;
+    // After a migration, the service URL leads to the old cluster, which may have been shut down.
+    const lookup: SchemaTarget["lookup"] = attempt.isFirst
+      ? this.#settings.context.lookup
+      : { schema: (_, version) => requestSchema(connection, topic, version, { timeoutMs: attempt.timeoutMs }) };
     const target = { topic, lookup, logger, signal: attempt.signal, accepted: this.#acceptedSchema };
     const declare = async (info: SchemaInfo | undefined, check?: PayloadCheck): Promise<CommandProducerSuccess> => {
       const response = await register(info);

@@ -66,6 +66,7 @@ export class FakeConnection extends TestConnection {
       const schemaVersion = await this.registerSchema(body as CommandGetOrCreateSchema);
       return { requestId: 0, schemaVersion };
     }
+    if (type === "GET_SCHEMA") return { requestId: 0 };
     if (type !== "PRODUCER") throw new Error(`unexpected ${type}`);
     const producer = body as ProducerBody;
     this.producerRequests.push(producer);

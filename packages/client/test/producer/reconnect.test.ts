@@ -1,5 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
+import { z } from "zod";
 import { NotConnectedError } from "../../src/errors.ts";
+import { Schema } from "../../src/schema/schema.ts";
 import { brokerError, outcome } from "../test-kit.ts";
 import { FakeBroker, outcomes, send } from "./producer-fixture.ts";
 
@@ -70,6 +72,17 @@ describe("a producer that loses its connection", () => {
     // The migration is permanent: later lookups also use the new cluster.
     expect(broker.clusters).toEqual([undefined, urls, urls]);
     expect(broker.hints).toEqual([undefined, undefined, undefined]);
+  });
+
+  it("needs no schema from the old cluster after a topic migration", async () => {
+    const broker = new FakeBroker();
+    const lookUp = vi.spyOn(broker.context.lookup, "schema").mockResolvedValue(undefined);
+    const producer = await broker.create({ schema: Schema.json({ validator: z.string() }) });
+    lookUp.mockRejectedValue(new NotConnectedError("the old cluster is shut down"));
+    broker.connection.migrate({ brokerServiceUrl: "pulsar://green:6650" });
+    broker.connection.closeProducer();
+    await broker.clock.advance(1000);
+    expect([producer.state, broker.clusters.length]).toEqual(["ready", 2]);
   });
 
   it("follows a topic migration that arrives instead of a PRODUCER response", async () => {
