@@ -22,7 +22,7 @@ export async function uploadSchema(topic: string, info: SchemaInfo, registry: Re
       const { version, schemaInfo } = await registry.get(wanted && schemaVersionFromBytes(wanted));
       return { info: schemaInfo, version: schemaVersionToBytes(version) };
     } catch (error) {
-      if (!PulsarAdminError.isPulsarAdminError(error) || error.status >= 500) lookupError = error;
+      if (!PulsarAdminError.isPulsarAdminError(error) || error.status !== 404) lookupError = error;
       return undefined;
     }
   };

@@ -7,7 +7,7 @@ import { warnIfUnreadable } from "./recheck-schema.ts";
 import { requestAfterRejection } from "./request-after-rejection.ts";
 import { adapterOf, type InfoWithFallback, type PayloadCheck } from "./schema-adapter.ts";
 import { firstForm, otherForms } from "./schema-forms.ts";
-import { findVersion, type SchemaTarget } from "./topic-versions.ts";
+import { findVersion, readLatest, type SchemaTarget } from "./topic-versions.ts";
 
 /**
  * Sends a request that declares a schema. If the broker rejects it, tries other forms that describe the same messages.
@@ -34,7 +34,8 @@ async function tryForms<R>(
   const { preferred, accepted } = target;
   const adapter = isProducer ? adapterOf(info) : undefined;
   const inspect = async () => {
-    const latest = adapter?.releasedForm && (await findVersion(target));
+    // A schema that cannot be read may be another client's.
+    const latest = adapter?.releasedForm && (await readLatest(target));
     return { latest, joined: latest && (await joinOtherSchema(info, latest, target)) };
   };
   // Also after a reconnect, because another client may have registered its schema since.

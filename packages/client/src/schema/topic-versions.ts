@@ -28,6 +28,11 @@ export async function* versionsFrom(latest: TopicSchema, target: SchemaTarget): 
   }
 }
 
+/** Rejects if the lookup fails, so undefined means that the topic has no schema. */
+export function readLatest({ topic, lookup, signal }: SchemaTarget): Promise<TopicSchema | undefined> {
+  return signal === undefined ? lookup.schema(topic) : untilAborted(signal, () => lookup.schema(topic));
+}
+
 /** A retryable error is passed on, so that an outage during a reconnect does not end in a final refusal. */
 export function findVersion(
   { topic, lookup, signal }: SchemaTarget,

@@ -2,7 +2,7 @@ import { type SchemaInfo, schemaVersionToBytes } from "@pulsewire/protocol";
 import { type } from "arktype";
 import { expect, it, vi } from "vitest";
 import { z } from "zod";
-import { IncompatibleSchemaError } from "../../src/errors.ts";
+import { AuthorizationError, IncompatibleSchemaError } from "../../src/errors.ts";
 import { avroInfo } from "../../src/schema/avro/avro-info.ts";
 import { jsonSchema } from "../../src/schema/json/json-schema.ts";
 import { keyValueInfo } from "../../src/schema/key-value-info.ts";
@@ -70,6 +70,14 @@ it("keeps another client's schema that was registered after the lookup", async (
       request,
     ),
   ).toBe(java);
+});
+
+it("declares nothing if the topic's schema cannot be read", async () => {
+  const denied = new AuthorizationError("not authorized to get the schema");
+  const request = vi.fn();
+  const target = { topic: "t", lookup: { schema: () => Promise.reject(denied) } };
+  await expect(registerSchema(object({ id: text }), target, request)).rejects.toBe(denied);
+  expect(request).not.toHaveBeenCalled();
 });
 
 it("checks again if another producer registers a version meanwhile", async () => {
