@@ -11,7 +11,15 @@ import { inHalf } from "./key-value-issues.ts";
 import { primitiveInfo } from "./primitive/primitive-schema.ts";
 import { bytes } from "./primitive/text-schemas.ts";
 import type { InfoWithFallback } from "./schema-adapter.ts";
-import { adapterOf, alignWith, type Fit, matches, type PayloadCheck, withAdapter } from "./schema-adapter.ts";
+import {
+  adapterOf,
+  alignWith,
+  type Fit,
+  matches,
+  ofOtherType,
+  type PayloadCheck,
+  withAdapter,
+} from "./schema-adapter.ts";
 
 /** The schema that the Java client registers for a raw key or value. */
 const BYTES: SchemaInfo = primitiveInfo("NONE", "Bytes");
@@ -79,9 +87,10 @@ export function keyValueInfo(
     },
     join: (registered) => {
       const other = halvesOf(registered);
-      const keys = other && adapterOf(key)?.join?.(other.key);
-      const values = other && adapterOf(value)?.join?.(other.value);
-      if (other === undefined || (keys ?? values) === undefined) return undefined;
+      if (other === undefined) return ofOtherType(info, registered);
+      const keys = adapterOf(key)?.join?.(other.key);
+      const values = adapterOf(value)?.join?.(other.value);
+      if ((keys ?? values) === undefined) return undefined;
       const keep = (own: SchemaInfo, stored: SchemaInfo): boolean =>
         isSameSchema(own, stored) || matches(own, stored, "shape") || matches(own, stored, "avro");
       const halves = {
@@ -92,7 +101,7 @@ export function keyValueInfo(
       return {
         form: isStored ? registered : packKeyValueSchema({ ...halves, encodingType }),
         check: (keys?.check ?? values?.check) && pairCheck(keys?.check, values?.check, encodingType),
-        misfit: keys?.misfit ?? values?.misfit,
+        misfit: values?.misfit?.kind === "never" ? values.misfit : (keys?.misfit ?? values?.misfit),
       };
     },
     completeWith: adapters.some(({ completeWith }) => completeWith !== undefined)

@@ -1,6 +1,5 @@
 import type { SchemaInfo } from "@pulsewire/protocol";
 import { isSameDefinition } from "@pulsewire/protocol/internal";
-import type { AvroFit } from "./shape/fit-to-avro.ts";
 
 export interface InfoWithFallback extends SchemaInfo {
   /** The definition that earlier releases registered for the same payloads. */
@@ -70,10 +69,19 @@ export interface Declaration {
 }
 
 /** The reason why a validator cannot write to a schema at all. */
-export type Misfit = Extract<AvroFit, { readonly problem: string }>;
+export interface Misfit {
+  readonly kind: "further field" | "never" | "other type";
+  readonly problem: string;
+}
 
 export interface Joined extends Declaration {
   readonly misfit: Misfit | undefined;
+}
+
+/** Returns the result of `join()` for a schema of another type. */
+export function ofOtherType(own: SchemaInfo, registered: SchemaInfo): Joined {
+  const problem = `the topic's schema has the type ${registered.type}, but the validator's has ${own.type}`;
+  return { form: registered, check: undefined, misfit: { kind: "other type", problem } };
 }
 
 /** Fits a declaration to a topic's schema, in the parts that the user did not choose. */

@@ -94,6 +94,13 @@ it.each<[string, z.ZodType, unknown, string]>([
   ],
   ["a date for a timestamp", z.date(), { type: "long", logicalType: "timestamp-millis" }, "but long"],
   ["a missing required field", z.object({}), line, 'the validator lacks field "a.n"'],
+  ["a renamed field", z.object({ m: z.int() }), line, 'the validator lacks field "a.n"'],
+  [
+    "a further field in the only kind that fits",
+    z.union([z.object({ n: z.string() }), z.object({ n: z.int(), b: z.string() })]),
+    line,
+    '"a.b"',
+  ],
   [
     "a further field",
     z.object({ n: z.int(), b: z.string() }).nullish(),

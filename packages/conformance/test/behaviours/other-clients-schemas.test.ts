@@ -259,6 +259,67 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     });
   }
 
+  behaviour("refuses the validator of an older version if it cannot write the latest", async (context) => {
+    const { admin, topic: name } = context;
+    const { client } = await setUp(context, "ALWAYS_COMPATIBLE");
+    const validators = [retyped, retyped.extend({ tip: z.int() })];
+    for (const validator of validators) await admin.schemas.createSchema(name, Schema.json({ validator }));
+    await admin.schemas.createSchema(name, java);
+    for (const validator of validators)
+      await expect(client.createProducer({ topic: defineTopic({ name, validator }) })).rejects.toMatchObject(
+        refusal(name),
+      );
+  });
+
+  behaviour("keeps a schema that is not JSON under ALWAYS_COMPATIBLE, until createSchema()", async (context) => {
+    const { client, join, versionsOf } = await setUp(context, "ALWAYS_COMPATIBLE");
+    const [avro, json] = [Schema.avro({ definition }), Schema.json({ validator: widened })];
+    const pairOf = (value: unknown) => Schema.keyValue(Schema.string, value as never);
+    for (const [owner, own] of [
+      [avro, json],
+      [Schema.string, json],
+      [pairOf(java), json],
+      [java, pairOf(json)],
+      [pairOf(avro), pairOf(json)],
+    ] as Schema<never>[][]) {
+      const { name } = await join(widened, owner);
+      const create = () => client.createProducer({ topic: name, schema: own as Schema<never> });
+      await expect(create()).rejects.toMatchObject({
+        code: "INCOMPATIBLE_SCHEMA",
+        message: expect.stringMatching(/has the type.*createSchema/),
+      });
+      expect(await versionsOf({ name })).toBe(1);
+      await context.admin.schemas.createSchema(name, own as Schema<never>);
+      await create();
+    }
+  });
+
+  behaviour("keeps using its own version after one that is not JSON", async (context) => {
+    const { client, versionsOf } = await setUp(context, "ALWAYS_COMPATIBLE");
+    const topic = defineTopic({ name: context.topic, validator: widened });
+    const producer = await client.createProducer({ topic });
+    await client.createProducer({ topic: topic.name, schema: Schema.string });
+    await reconnect(context, producer);
+    await producer.send({ value: { value: 1.5 } });
+    expect(await versionsOf(topic)).toBe(2);
+  });
+
+  behaviour("does not bring a deleted version back, and reconnects once it fits again", async (context) => {
+    const { admin, topic: name } = context;
+    const { client, listen, warnings } = await setUp(context, "BACKWARD");
+    const topic = defineTopic({ name, validator: added });
+    const producer = await client.createProducer({ topic });
+    await admin.schemas.deleteSchema(name);
+    await admin.schemas.createSchema(name, java);
+    await expect(client.createProducer({ topic })).rejects.toMatchObject(FURTHER_FIELD);
+    const ready = reconnect(context, producer);
+    await eventually(() => expect(warnings).toContain("failed to attach, retrying"));
+    await listen(topic);
+    await admin.schemas.createSchema(name, withFields(...definition.fields, nullable("note", "string")));
+    await ready;
+    await producer.send({ value: { note: "new" } });
+  });
+
   behaviour("makes plan report a further field, and a consumer that cannot read the schema", async (context) => {
     const { join } = await setUp(context, "BACKWARD");
     const [further, narrow] = [

@@ -13,7 +13,7 @@ const java = Schema.json<object>({ definition: { type: "record", name: "Order", 
 const validator = z.object({ customer: z.string(), count: z.number() });
 
 /** These declare no schema that is derived from the validator. */
-const OTHERS = ["a route with validate", "a route with an asynchronous validate", "pulsewire produce"];
+const OTHERS = /with (an asynchronous )?validate$|^pulsewire produce$/;
 
 onEachBroker("a value that does not fit another client's schema", (behaviour) => {
   behaviour("is refused by every way to publish", async (context) => {
@@ -22,7 +22,7 @@ onEachBroker("a value that does not fit another client's schema", (behaviour) =>
     let next = owner.receive();
     const parts = await setUp(context, { validator: validator as never }, () => next);
     for (const [name, { needs, publish }] of Object.entries(WAYS)) {
-      if (needs === "an Avro definition" || OTHERS.includes(name)) continue;
+      if (needs === "an Avro definition" || OTHERS.test(name)) continue;
       const error = await publish(parts, { customer: name, count: 1.5 }).catch((error: unknown) => error);
       const codes = /page|gateway/.test(name) ? ["INCOMPATIBLE_SCHEMA"] : ["SCHEMA_SERIALIZATION", 422];
       expect.soft(Object(error).code, `${name}: ${String(error)}`).toBeOneOf(codes);

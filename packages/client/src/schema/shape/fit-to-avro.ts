@@ -12,7 +12,7 @@ export type AvroFit =
 
 const ALWAYS: AvroFit = { kind: "always" };
 const SOMETIMES: AvroFit = { kind: "sometimes" };
-const BEST_FIRST: readonly AvroFit["kind"][] = ["always", "sometimes", "never", "further field"];
+const BEST_FIRST: readonly AvroFit["kind"][] = ["always", "sometimes", "further field", "never"];
 
 /**
  * Returns whether a validator's values fit a definition. It is `sometimes` wherever the shape leaves a doubt.
@@ -43,10 +43,10 @@ class Comparison {
       ...scalars.filter((scalar) => !isNull(scalar)).map(ofScalar),
       ...containers.map((own) => bestOf(own.type, (branch) => this.#container(own, limits, branch, path))),
     ];
-    const worst = sorted([...values, ...scalars.filter(isNull).map(ofScalar), limits ? ALWAYS : SOMETIMES]).at(-1);
+    const fits = [...values, ...scalars.filter(isNull).map(ofScalar), limits ? ALWAYS : SOMETIMES];
     // A field that only fits while it is null has the wrong type.
     const hasFittingValue = values.some(({ kind }) => kind !== "never");
-    return worst === undefined || (worst.kind === "never" && hasFittingValue) ? SOMETIMES : worst;
+    return sorted(fits.map((fit) => (fit.kind === "never" && hasFittingValue ? SOMETIMES : fit))).at(-1) ?? SOMETIMES;
   }
 
   /** Returns undefined if the two have different JSON types. */
@@ -73,11 +73,7 @@ class Comparison {
   #fields({ fields }: Container, record: AvroRecord, parent: Path): AvroFit[] {
     const names = new Set(record.fields.map(({ name }) => name));
     const [further] = [...fields].find(([name, { shape }]) => !names.has(name) && isEverWritten(shape)) ?? [];
-    if (further !== undefined) {
-      const place = placeOf({ path: [...parent, further] });
-      return [{ kind: "further field", problem: `the topic's schema lacks the validator's ${place}` }];
-    }
-    return record.fields.flatMap((field): AvroFit[] => {
+    const fits = record.fields.flatMap((field): AvroFit[] => {
       const [own, path] = [fields.get(field.name), [...parent, field.name]];
       // Other clients read a missing field as null, and Java reads a missing primitive as 0 or false.
       const mayBeMissing = field.default !== undefined || branchesOf(field.schema).some(({ type }) => type === "null");
@@ -91,6 +87,9 @@ class Comparison {
         { kind: "never", problem: `the validator lacks ${placeOf({ path })}, which the topic's schema requires` },
       ];
     });
+    if (further === undefined) return fits;
+    const place = placeOf({ path: [...parent, further] });
+    return [...fits, { kind: "further field", problem: `the topic's schema lacks the validator's ${place}` }];
   }
 }
 
