@@ -72,6 +72,22 @@ it("keeps another client's schema that was registered after the lookup", async (
   ).toBe(java);
 });
 
+it("tells the version of a validator with a title from Python's", async () => {
+  const before = z.object({ id: z.union([z.null(), text]) });
+  const titled = (validator: z.ZodObject) => infoOf(validator.meta({ title: "Order" }));
+  const after = before.extend({ note: text.optional() });
+  const declare = (own: SchemaInfo, latest: SchemaInfo) =>
+    registerSchema(
+      own,
+      topicWith(() => latest),
+      async (form) => form,
+    );
+  const [own, stored] = [titled(after), released(titled(before))];
+  expect(await declare(own, stored)).toBe(own);
+  await expect(declare(own, { ...stored, properties: {} })).rejects.toThrow('field "note"');
+  await expect(declare(infoOf(after), stored)).rejects.toThrow('field "note"');
+});
+
 it("declares nothing if the topic's schema cannot be read", async () => {
   const denied = new AuthorizationError("not authorized to get the schema");
   const request = vi.fn();

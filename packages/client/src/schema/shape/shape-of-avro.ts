@@ -82,6 +82,11 @@ export function isUntyped(type: AvroSchema): boolean {
 
 /** Whether a definition has something that shows that it was not derived from a validator. */
 export function isForeign(root: AvroSchema): boolean {
+  return hasForeignType(root) || isFromPython(root);
+}
+
+/** Whether a definition has a type or a namespace that no validator gives it. */
+export function hasForeignType(root: AvroSchema): boolean {
   const types = new Set(branchesOf(root));
   for (const type of types) {
     if (["int", "float", "bytes", "fixed", "enum"].includes(type.type)) return true;
@@ -89,7 +94,7 @@ export function isForeign(root: AvroSchema): boolean {
       return true;
     for (const { schema } of partsOf(type)) for (const branch of branchesOf(schema)) types.add(branch);
   }
-  return isFromPython(root);
+  return false;
 }
 
 /**
