@@ -346,7 +346,105 @@ describe("a value that the validator would wrongly accept as it is stored", () =
   });
 });
 
+describe("a function that sees the value first", () => {
+  const time = at.toJSON();
+  const before = (change: (stored: Record<string, unknown>) => unknown, fields: z.ZodRawShape) =>
+    z.preprocess((stored) => change(Object(stored)), z.object({ at: z.date(), ...fields }));
+  const tree: z.ZodType = z.lazy(() => before((node) => node, { ids: z.array(z.int()), next: tree.optional() }));
+  const deep = many(0, 12).reduce<object>((next) => ({ at, ids: [], next }), { at, ids: many(1, 50_000) });
+
+  it.each<[string, StandardValidator, unknown, unknown]>([
+    [
+      "supplies a nullable field",
+      before((old) => ({ amount: old["cents"], ...old }), { amount: z.int().nullable() }),
+      { at, cents: 5 },
+      { at, amount: 5 },
+    ],
+    [
+      "gives null a meaning",
+      before((old) => ({ ...old, n: old["n"] === null ? -1 : old["n"] }), { n: z.int().optional() }),
+      { at, n: null },
+      { at, n: -1 },
+    ],
+    [
+      "replaces a null that would be coerced",
+      before((old) => ({ ...old, n: old["n"] ?? 7 }), { n: z.coerce.number() }),
+      { at, n: null },
+      { at, n: 7 },
+    ],
+    [
+      "needs a time as a string",
+      before((old) => ({ ...old, at: new Date((old["at"] as string).trim()) }), { id: z.bigint() }),
+      { at, id: 1 },
+      { at, id: 1n },
+    ],
+    [
+      "passes some keys on",
+      z.looseRecord(z.string().endsWith("Id"), z.bigint()),
+      { xId: 1, count: 2, time },
+      { xId: 1n, count: 2, time },
+    ],
+    ["counts from the end of a tuple", type(["...", "number[]", "bigint"]), [1, 2, 3], [1, 2, 3n]],
+    ["is on each level of a large value", tree, deep, deep],
+    [
+      "checks an untyped field",
+      z.object({ data: z.unknown() }).refine(({ data }) => data instanceof Date, { path: ["data"] }),
+      { data: at },
+      { data: at },
+    ],
+  ])("gets it as it is stored, if it %s", (_, validator, stored, value) => {
+    expect(Schema.json({ validator, definition: false }).decode(bytes(stored))).toStrictEqual(value);
+  });
+
+  it("does not learn from a value that equals its fallback", () => {
+    const topic = defineTopic({ name: "values", validator: z.instanceof(Date).catch(new Date(0)) });
+    for (const value of [new Date(0), at]) expect(topic.parse(formatJson(value))).toEqual(value);
+  });
+});
+
+describe("a recursive union whose branches both fit", () => {
+  const next = z.lazy(() => chain).optional();
+  const chain: z.ZodType = z.union([z.object({ at: z.date(), next }), z.object({ next })]);
+  const parse = (value: unknown) => defineTopic({ name: "values", validator: chain }).parse(formatJson(value));
+
+  it("is walked once for each level", () => {
+    const value = many(0, 40).reduce<object>((next) => ({ next }), {});
+    const wide: z.ZodType = z.union([
+      z.object({ at: z.date().optional(), next: z.lazy(() => wide).optional() }),
+      z.object({ next: z.lazy(() => wide).optional() }),
+    ]);
+    expect(defineTopic({ name: "values", validator: wide }).parse(formatJson(value))).toEqual(value);
+  });
+
+  it("keeps the date on each level", () => {
+    const value = many(0, 8).reduce<object>((next) => ({ at, next }), { at });
+    expect(parse(value)).toEqual(value);
+  });
+
+  it("stops at the validation limit if each level has to try a large value", () => {
+    const value = many(0, 60).reduce<object>((next) => ({ at, next }), { at, other: many(1, 20_000) });
+    expect(() => parse(value)).toThrow("maxValidationBytes");
+  });
+});
+
 describe("a value to send", () => {
+  it("may be an instance whose getters read private fields", () => {
+    class Order {
+      readonly #id = "a";
+      get id() {
+        return this.#id;
+      }
+      get n() {
+        return null;
+      }
+    }
+    const topic = defineTopic({
+      name: "values",
+      validator: z.object({ id: z.string(), n: z.coerce.number().optional() }),
+    });
+    expect(topic.stringify(new Order())).toBe('{"id":"a"}');
+  });
+
   const validator = z.object({
     lines: z.array(z.object({ at: z.date(), id: z.bigint(), n: z.coerce.number().optional() })),
   });

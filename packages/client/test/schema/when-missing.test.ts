@@ -123,6 +123,15 @@ it.each([z.number(), z.number().optional(), z.number().default(1), z.coerce.numb
   },
 );
 
+it("fills a null in an intersection, and with a library whose structure is unknown", () => {
+  const both = z.object({ at: z.date() }).and(Line);
+  const at = new Date(5);
+  for (const validator of [both, { "~standard": { ...both["~standard"], vendor: "other" } }]) {
+    const topic = defineTopic({ name, validator, whenMissing: renamed, avroDefinition: false });
+    expect(read(topic, { at, cents: 5, amount: null })).toEqual({ at, amount: 5 });
+  }
+});
+
 it("takes a null under the old name for a missing optional field", () => {
   const topic = defineTopic({ name, validator: Line.partial(), whenMissing: renamed });
   expect(read(topic, { cents: null })).toStrictEqual({});

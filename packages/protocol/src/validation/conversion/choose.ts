@@ -32,8 +32,8 @@ export function choose(
   const asStored: Candidate = [stored, 0];
   const changed = candidates.filter(([value]) => value !== stored).sort((a, b) => a[1] - b[1]);
   const refusal = changed.find(([value]) => value instanceof CoercedNull);
-  // If none is valid, the restored dates let the validator report only the real issues.
-  let best = refusal ?? ((isContainer(stored) && changed.find(([, cost]) => cost < ADDED_NULL)) || asStored);
+  // If none is valid, restored dates let the validator report only the real issues. A function may throw on them, though.
+  let best = (!place.isOpaque && isContainer(stored) && changed.find(([, cost]) => cost < ADDED_NULL)) || asStored;
   let least = Number.POSITIVE_INFINITY;
   for (const candidate of changed.length > 0 ? [asStored, ...changed] : []) {
     const [value, cost] = candidate;
@@ -53,11 +53,7 @@ export function choose(
       // Added nulls must neither hide a wrong field, nor pick one of two branches that both lack fields.
       if (loss >= 1 && candidates.length > 1) continue;
       if (loss === least && best[1] >= ADDED_NULL) return asStored;
-    } else if (loss === 0) {
-      // A function that makes its own dates need not be asked again.
-      if (cost === 0 && output instanceof Date) place.plainType = typeof stored;
-      return candidate;
-    }
+    } else if (loss === 0) return candidate;
     if (loss < least) [best, least] = [candidate, loss];
   }
   return best;

@@ -21,12 +21,24 @@ export const INPUT = 2;
 export const STORED = 3;
 export type Source = typeof VALUE | typeof BODY | typeof INPUT | typeof STORED;
 
+/** Bits for the places around a value. */
+type Scope = number;
+/** An opaque place. */
+const GUESSED = 1;
+/** A union or a fallback, or a caller that makes no repairs. */
+const UNREPAIRED = 2;
+
 /** Whether a field stays null or missing, although its validator will reject that. */
 export type Keeps = (parent: Fields, key: string) => unknown;
 /** Returns the parts of a container that may need work. */
 export type PartFilter = (container: Container) => readonly Part[];
 
-/** Returns the converted value or a {@link CoercedNull}, and whether the walk has passed an opaque place. */
+/**
+ * Returns the converted value, or a {@link CoercedNull}.
+ *
+ * A function may expect a value as it is stored, and may supply or rename fields. So the walk leaves an opaque place to
+ * the repair of rejected values, unless a union or a fallback could hide the rejection.
+ */
 export function convert(
   { validator, maxValidationBytes }: Validation,
   root: unknown,
@@ -34,34 +46,34 @@ export function convert(
   filter?: PartFilter,
   keeps?: Keeps,
   suppliers?: NullSuppliers,
-): readonly [value: unknown, isOpaque: unknown] {
+): unknown {
   const limit = { value: root, maxValidationBytes, spentBytes: 0 };
   // A supplier gets its object as it is stored.
   let isInPlace = source >= INPUT && !suppliers?.size;
   /** The sum of the costs of the changes, by which a union ranks its branches. */
   let cost = 0;
-  let addedNulls = 0;
   let fallbacks = 0;
-  let isOpaque: unknown;
   /** The results for unions, whose branches would otherwise walk a recursive value in exponential time. */
   let chosen: Map<Place, Map<unknown, Candidate>> | undefined;
 
-  function visit(place: Place, value: unknown): unknown {
-    const { containers, hasFallback } = place;
+  function visit(place: Place, value: unknown, outer: Scope): unknown {
+    const { containers, hasFallback, isOpaque } = place;
+    const scope = outer | (isOpaque ? GUESSED : 0) | (hasFallback || containers[1] ? UNREPAIRED : 0);
     const before = fallbacks;
     if (hasFallback) fallbacks++;
-    isOpaque ||= place.isOpaque;
     if (value === null) return nullRuleOf(place) === "coerced" ? new CoercedNull() : value;
     if (!isContainer(value)) {
       // Only the parser turns a number into a bigint.
-      const other = source === VALUE && typeof value === "bigint" ? value : otherForm(value, place.types);
+      const other =
+        scope === GUESSED || (source === VALUE && typeof value === "bigint") ? value : otherForm(value, place.types);
       if (other === value || !mayAccept(place, value)) return other;
       return choose(place, value, [[other, 1]], limit, hasFallback)[0];
     }
     if (!containers[0] || value instanceof Date) return value;
-    const isSure = !mayAccept(place, value);
+    // The outermost opaque place is asked for all, which keeps the time linear.
+    const isSure = !mayAccept(place, value) || (isOpaque && outer & GUESSED);
     const only = isSure && (containers[1] ? place.branchOf?.(value) : containers[0]);
-    if (only) return visitParts(only, value);
+    if (only) return visitParts(only, value, scope);
 
     chosen ??= new Map();
     const known = chosen.get(place) ?? new Map<unknown, Candidate>();
@@ -73,25 +85,23 @@ export function convert(
       isInPlace = false;
       const candidates = fitting.flatMap((branch): Candidate[] => {
         cost = 0;
-        const converted = visitParts(branch, value);
+        const converted = visitParts(branch, value, scope);
         // Added nulls must not let a branch win that drops the fields of another.
         return cost >= ADDED_NULL && dropsField(branch, tagged, value) ? [] : [[converted, cost]];
       });
       isInPlace = wasInPlace;
-      best =
-        (isSure && fitting.length === 1 && candidates[0]) ||
-        choose(place, value, candidates, limit, fallbacks > before);
+      best = (isSure && !fitting[1] && candidates[0]) || choose(place, value, candidates, limit, fallbacks > before);
       known.set(value, best);
     }
     cost = outerCost + best[1];
     return best[0];
   }
 
-  function visitParts(container: Container, value: Fields): unknown {
+  function visitParts(container: Container, value: Fields, scope: Scope): unknown {
     const { isArray, all } = container;
     if (isArray === undefined)
       return all.reduce(
-        (each: unknown, side) => (each instanceof CoercedNull ? each : visit(placeAt(side), each)),
+        (each: unknown, side) => (each instanceof CoercedNull ? each : visit(placeAt(side), each, scope)),
         value,
       );
     if (isArray !== Array.isArray(value)) return value;
@@ -103,13 +113,18 @@ export function convert(
         const key = (keys ? keys[at] : part.key) as string;
         const stored = value[key];
         if (typeof stored === place.plainType) continue;
-        const field =
-          !isArray && (stored === null || stored === undefined) ? visitUnset(part, value, key) : visit(place, stored);
+        const isUnset = !isArray && (stored === null || stored === undefined);
+        const field = isUnset ? visitUnset(part, value, key, scope) : visit(place, stored, scope);
         if (field === stored) continue;
         if (field instanceof CoercedNull) return CoercedNull.from([key, ...field]);
         cost += stored === undefined ? ADDED_NULL : stored === null ? DROPPED_NULL : Number(!isContainer(stored));
-        if (result === value && !isInPlace)
-          result = isArray ? [...Object(value)] : Object.setPrototypeOf({ ...value }, Object.getPrototypeOf(value));
+        if (result === value && !isInPlace) {
+          result = isArray ? Object([...Object(value)]) : { ...value };
+          // A class may have getters for its fields.
+          for (const { key } of container.parts) if (key in value) result[key] = value[key];
+          // The other side of an intersection gets the copy.
+          suppliers?.set(result, suppliers.get(value));
+        }
         if (field === undefined) delete result[key];
         else result[key] = field;
       }
@@ -118,22 +133,27 @@ export function convert(
   }
 
   /** Returns the value for a field that is null or missing. Undefined leaves it out. */
-  function visitUnset(part: Part, parent: Fields, key: string): unknown {
+  function visitUnset(part: Part, parent: Fields, key: string, scope: Scope): unknown {
     const place = placeAt(part);
-    const mayChange = (): boolean => source === STORED && !keeps?.(parent, key);
-    isOpaque ||= place.isOpaque;
+    const mayChange = (): boolean => source === STORED && scope !== GUESSED && !keeps?.(parent, key);
     if (parent[key] === undefined) {
       // A function may supply its own value for a missing field.
-      if (mayLack(part) || !mayChange() || nullRuleOf(place) !== "kept" || (place.isOpaque && outputFor(place)))
+      if (
+        scope & GUESSED ||
+        mayLack(part) ||
+        !mayChange() ||
+        nullRuleOf(place) !== "kept" ||
+        (place.isOpaque && outputFor(place))
+      )
         return undefined;
       // A long array of empty objects would multiply the fields.
-      checkDecodedSize("the JSON value", ++addedNulls * HEAP_BYTES.mapEntry);
+      checkDecodedSize("the JSON value", (cost / ADDED_NULL) * HEAP_BYTES.mapEntry);
       return null;
     }
     const rule = nullRuleOf(place);
     if (rule === "kept") return null;
     const supplied = suppliers?.get(parent)?.(key);
-    if (supplied !== undefined) return visit(place, supplied);
+    if (supplied !== undefined) return visit(place, supplied, scope);
     const isOptional = part.isRest || part.isOptional || place.isOptional;
     const hasDefault = part.hasDefault || place.hasDefault;
     if (rule === "rejected") return isOptional && !hasDefault && mayChange() ? undefined : null;
@@ -142,11 +162,11 @@ export function convert(
     return isOptional || hasDefault || hasFallback ? undefined : new CoercedNull();
   }
 
-  return [visit(placeOf(validator), root), isOpaque];
+  return visit(placeOf(validator), root, source < INPUT ? UNREPAIRED : 0);
 }
 
-/** Restores the dates and bigints in parsed JSON, in place, without validating it. */
+/** Restores the dates and bigints in parsed JSON, without validating it. */
 export function restoreScalars(validation: Validation, json: unknown): unknown {
-  const [value] = convert(validation, json, INPUT);
+  const value = convert(validation, json, BODY);
   return value instanceof CoercedNull ? json : value;
 }

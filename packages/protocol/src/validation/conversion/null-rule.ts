@@ -7,17 +7,20 @@ import type { NullRule, Place } from "./structure.ts";
 /** Stands for a value that has null where only a coercion would accept it. It holds the path of that null. */
 export class CoercedNull extends Array<string | number> {}
 
-/** A place that coerces or has a function is asked once, on its first null. */
+/** A place with a function is asked once, on its first null. */
 export function nullRuleOf(place: Place): NullRule {
-  const { types, coerces, isOpaque, hasFallback } = place;
+  const { types } = place;
   if (types.has("null")) return "kept";
-  if (!coerces && !isOpaque) return types.has("any") || hasFallback ? "kept" : "rejected";
+  if (place.coerces) return "coerced";
+  if (!place.isOpaque) return types.has("any") || place.hasFallback ? "kept" : "rejected";
   place.nullRule ??= askAboutNull(place);
   return place.nullRule;
 }
 
 function askAboutNull(place: Place): NullRule {
   const ofNull = outputFor(place, null);
+  if (!ofNull) return "rejected";
+  if (ofNull === "[null]") return "kept";
   let isConverted = false;
   // Converts as null does. So only a coercion gives it null's output, and a test such as `value ?? 0` does not.
   const ofProbe = outputFor(place, {
@@ -26,9 +29,10 @@ function askAboutNull(place: Place): NullRule {
       return null;
     },
   });
-  if (!ofNull) return isConverted ? "coerced" : "rejected";
   const isCoerced =
-    ofNull === "[false]" ? ofProbe === "[true]" : isConverted && ofProbe === ofNull && outputFor(place) !== ofNull;
+    ofNull === "[false]"
+      ? ofProbe === "[true]" && outputFor(place, 0) === ofNull
+      : isConverted && ofProbe === ofNull && outputFor(place) !== ofNull;
   return isCoerced ? "coerced" : "kept";
 }
 
@@ -52,11 +56,13 @@ export function ask({ schema }: Place, value: unknown, limit?: SharedLimit): [ou
   const run = (): unknown => Object(schema).safeParse?.(value) ?? schema["~standard"].validate(value);
   try {
     const result = Object(validateWithinLimit(schema, value, limit?.maxValidationBytes, limit, run));
-    // A route's validator may be asynchronous, and then cannot be asked.
-    if (isPromise(result)) result.catch(() => {});
-    else if (result.success ?? !result.issues) return [result.success ? result.data : result.value];
+    if (!isPromise(result))
+      return (result.success ?? !result.issues) ? [result.success ? result.data : result.value] : undefined;
+    result.catch(() => {});
   } catch (error) {
     if (error instanceof TooCostlyError) throw error;
+    if (!/synchronous parse/i.test(Object(error).message)) return undefined;
   }
-  return undefined;
+  // A route's validator may be asynchronous. It cannot be asked, so it gets the value as it is.
+  return [value];
 }

@@ -71,3 +71,12 @@ export function* placesWithin(found: Map<Place, number>, stopsAt?: (place: Place
 export function partsIn({ containers }: Place): Place[] {
   return containers.flatMap(({ all }) => all.map(placeAt));
 }
+
+/** Whether a validator may reject values that its structure does not show, such as by a check of an untyped field. */
+export function hasUnknownParts(validator: object): boolean {
+  const root = placeOf(validator);
+  const isUnknown = ({ isOpaque, types, containers }: Place): unknown =>
+    isOpaque || types.has("any") || containers.some(({ keepsRest }) => keepsRest);
+  root.hasUnknownParts ??= [...placesWithin(new Map([[root, 0]]))].some(isUnknown);
+  return root.hasUnknownParts;
+}

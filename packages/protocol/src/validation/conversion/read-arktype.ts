@@ -15,11 +15,11 @@ export function addArkType(place: Place, root: object): void {
     else if (kind === "morph") addPipe(place, [inner.in ?? [], node.morphs].flat(), isArkType, add);
     else if (kind === "unit") addLiteral(place, inner.unit);
     else if (structure?.sequence) {
-      const { prefix = [], defaultables = [], optionals = [], variadic, postfix = [] } = structure.sequence;
+      const { prefix = [], defaultables = [], optionals = [], variadic, postfix } = structure.sequence;
       const items = [...prefix, ...defaultables.map(([item]: unknown[]) => item), ...optionals];
       // The position of the last items depends on the array's length.
-      const rests = [variadic, ...postfix];
-      place.containers.push(container(true, listParts(items), listParts(rests)));
+      place.isOpaque ||= !!postfix;
+      place.containers.push(container(true, listParts(items), listParts([variadic])));
     } else if (structure) {
       const parts = structure.props.map((prop: { key: string; value: unknown; optional: boolean; inner: object }) => ({
         key: prop.key,

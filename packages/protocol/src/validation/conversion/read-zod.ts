@@ -44,16 +44,20 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
     const keepsRest = !!rest || /loose|passthrough/.test(mode);
     place.containers.push(container(false, listParts(shapeOf(schema)), listParts([rest]), keepsRest));
   } else if (type === "record") {
-    // A loose record passes some keys on unchecked, and one with an enum requires each key.
-    place.isOpaque ||= def.mode === "loose" || !!def.keyType?._zod?.values;
-    place.containers.push(container(false, [], listParts([def.valueType ?? def.value]), true));
+    const schema = def.valueType ?? def.value;
+    // A loose record passes some keys on unchecked.
+    place.isOpaque ||= def.mode === "loose";
+    // Zod 4 requires each key of an enum.
+    const parts = [...((!def.partial && def.keyType?._zod?.values) || [])].map((key) => ({ key: `${key}`, schema }));
+    place.containers.push(container(false, parts, listParts([schema]), true));
   } else if (/^(?:array|tuple)$/.test(type)) {
     const rest = def.element ?? def.item ?? def.rest ?? def.type;
     place.containers.push(container(true, listParts(def.items), listParts([isSchema(rest) && rest])));
   } else if (type.startsWith("intersect")) {
-    place.containers.push(container(undefined, [], listParts(def.options ?? [def.left, def.right])));
+    const sides: Fields[] = def.options ?? [def.left, def.right];
+    place.containers.push(container(undefined, [], listParts(sides)));
     // The sides may also share a scalar or null, which only the validator can tell.
-    addAny(place);
+    if (!sides.some((side) => "shape" in side || "entries" in side)) addAny(place);
   } else if (def.options) {
     place.isPlainUnion ||= type === "union" && !def.discriminator;
     for (const option of def.options) add(option);

@@ -9,7 +9,7 @@ import { mayLack, placeAt, placeOf, placesWithin } from "./places.ts";
 import { mayFit } from "./shapes.ts";
 import type { Container, Part, Place } from "./structure.ts";
 
-// The kinds of work, as bits. Every walk restores dates and bigints, and notes opaque places and fallbacks.
+// The kinds of work, as bits. Every walk restores dates and bigints, and counts fallbacks.
 const ALWAYS = 1;
 const LONGS = 2;
 const COERCED_NULLS = 4;
@@ -58,8 +58,8 @@ export function filtersOf(validator: object): Plan["filterFor"] {
 }
 
 function ownNeeds({ types, coerces, isOpaque, hasFallback }: Place): number {
-  const isAlways = isOpaque || hasFallback || types.has("date") || types.has("bigint");
-  return (isAlways ? ALWAYS : 0) | (types.has("number") ? LONGS : 0) | (coerces ? COERCED_NULLS : 0);
+  const isAlways = hasFallback || types.has("date") || types.has("bigint");
+  return (isAlways ? ALWAYS : 0) | (types.has("number") ? LONGS : 0) | (coerces || isOpaque ? COERCED_NULLS : 0);
 }
 
 function addIndexes(place: Place): void {
@@ -76,7 +76,8 @@ function addIndexes(place: Place): void {
 
 function fieldNeeds({ isArray }: Container, part: Part): number {
   if (isArray !== false) return 0;
-  const { types } = placeAt(part);
+  const { types, isOpaque } = placeAt(part);
+  if (isOpaque) return OPTIONAL_NULLS | MISSING_NULLS;
   const isOptional = part.isRest || mayLack(part);
   if (types.has("null") || types.has("any")) return isOptional ? 0 : MISSING_NULLS;
   return isOptional ? OPTIONAL_NULLS : 0;

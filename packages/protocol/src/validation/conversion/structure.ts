@@ -24,6 +24,7 @@ export interface Place {
   /** Whether it has a union of Zod or Valibot without a discriminator. */
   isPlainUnion?: boolean;
   hasNestedUnions?: boolean;
+  hasUnknownParts?: boolean;
   /** Returns the only container that a value can match, if a quick test shows that. */
   branchOf?: ((value: Fields) => Container | undefined) | undefined;
 }
