@@ -7,6 +7,7 @@ import type { NullSuppliers } from "../when-missing.ts";
 import { ADDED_NULL, type Candidate, choose, DROPPED_NULL } from "./choose.ts";
 import { CoercedNull, nullRuleOf, outputFor } from "./null-rule.ts";
 import { mayLack, placeAt, placeOf } from "./places.ts";
+import { isArkType } from "./read-arktype.ts";
 import { otherForm } from "./scalars.ts";
 import { branchesFor, dropsField, keysOf, mayAccept } from "./shapes.ts";
 import type { Container, Part, Place } from "./structure.ts";
@@ -162,7 +163,8 @@ export function convert(
     return isOptional || hasDefault || hasFallback ? undefined : new CoercedNull();
   }
 
-  return visit(placeOf(validator), root, source < INPUT ? UNREPAIRED : 0);
+  // ArkType's issues stop at the first in a union, and a description replaces the expected type.
+  return visit(placeOf(validator), root, source < INPUT || isArkType(validator) ? UNREPAIRED : 0);
 }
 
 /** Restores the dates and bigints in parsed JSON, without validating it. */

@@ -11,8 +11,9 @@ export class CoercedNull extends Array<string | number> {}
 export function nullRuleOf(place: Place): NullRule {
   const { types } = place;
   if (types.has("null")) return "kept";
-  if (place.coerces) return "coerced";
-  if (!place.isOpaque) return types.has("any") || place.hasFallback ? "kept" : "rejected";
+  const isAny = types.has("any");
+  if (!place.isOpaque && !(isAny && place.coerces))
+    return place.coerces ? "coerced" : isAny || place.hasFallback ? "kept" : "rejected";
   place.nullRule ??= askAboutNull(place);
   return place.nullRule;
 }

@@ -75,8 +75,7 @@ export function partsIn({ containers }: Place): Place[] {
 /** Whether a validator may reject values that its structure does not show, such as by a check of an untyped field. */
 export function hasUnknownParts(validator: object): boolean {
   const root = placeOf(validator);
-  const isUnknown = ({ isOpaque, types, containers }: Place): unknown =>
-    isOpaque || types.has("any") || containers.some(({ keepsRest }) => keepsRest);
+  const isUnknown = ({ isOpaque, types }: Place): unknown => isOpaque || types.has("any");
   root.hasUnknownParts ??= [...placesWithin(new Map([[root, 0]]))].some(isUnknown);
   return root.hasUnknownParts;
 }

@@ -40,9 +40,9 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
     // Zod 3 has a catchall of never, even if it strips or keeps other keys.
     const given = def.catchall ?? def.rest;
     const mode = name + def.unknownKeys;
-    const rest = /strict/.test(mode) ? NEVER : given?._def?.typeName !== "ZodNever" && given;
-    const keepsRest = !!rest || /loose|passthrough/.test(mode);
-    place.containers.push(container(false, listParts(shapeOf(schema)), listParts([rest]), keepsRest));
+    const other = /strict/.test(mode) ? NEVER : /loose|passthrough/.test(mode) && { ...NEVER, type: "any" };
+    const rest = given && given._def?.typeName !== "ZodNever" ? given : other;
+    place.containers.push(container(false, listParts(shapeOf(schema)), listParts([rest]), !!rest));
   } else if (type === "record") {
     const schema = def.valueType ?? def.value;
     // A loose record passes some keys on unchecked.
