@@ -2,7 +2,7 @@
 import { formatJson } from "../internal/json.ts";
 import { unlessThrown } from "../internal/unless-thrown.ts";
 import { VALUE } from "./conversion/convert.ts";
-import { filtersOf } from "./conversion/shortcuts.ts";
+import { quickWalkOf } from "./conversion/quick-walk.ts";
 import { isContainer } from "./fields.ts";
 import { MAX_UNPROVEN_LENGTH, type Plan, survives } from "./json-plan.ts";
 import type { StandardValidator } from "./standard-schema.ts";
@@ -17,14 +17,14 @@ export function planOf(validator: StandardValidator): Plan {
   if (known) return known;
   const plan: Plan = {
     ...zodPlan(validator),
-    filterFor: filtersOf(validator),
+    quickWalk: quickWalkOf(validator),
     write(validation, value, read) {
-      const filter = plan.filterFor(VALUE);
-      let result = plan.isPure ? toJson(validation, value, filter) : undefined;
+      const isConverted = plan.quickWalk(value, VALUE);
+      let result = plan.isPure ? toJson(validation, value, isConverted) : undefined;
       if (result && result[0].length <= MAX_UNPROVEN_LENGTH && survives(plan, result[1], result[2])) return result;
       const input = unlessThrown(() => formatJson(value));
       const isPlain = input !== undefined && isPlainJson(value);
-      result ??= toJson(validation, value, filter);
+      result ??= toJson(validation, value, isConverted);
       // If the JSON is unchanged, a consumer would parse exactly what was just validated.
       return isPlain && result[0] === input ? result : validatedJson(validation, value, read, input, result);
     },

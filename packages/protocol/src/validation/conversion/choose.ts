@@ -30,7 +30,11 @@ export function choose(
   hasFallback: unknown,
 ): Candidate {
   const asStored: Candidate = [stored, 0];
-  const changed = candidates.filter(([value]) => value !== stored).sort((a, b) => a[1] - b[1]);
+  // Valibot's stored values have the dates and bigints of all branches restored, so there the most conversions win.
+  const isMost = place.schema["~standard"].vendor === "valibot";
+  const changed = candidates
+    .filter(([value]) => value !== stored)
+    .sort(([, a], [, b]) => (isMost && Math.abs(a - b) < DROPPED_NULL / 2 ? b - a : a - b));
   const refusal = changed.find(([value]) => value instanceof CoercedNull);
   // If none is valid, restored dates let the validator report only the real issues. A function may throw on them, though.
   let best = (!place.isOpaque && isContainer(stored) && changed.find(([, cost]) => cost < ADDED_NULL)) || asStored;

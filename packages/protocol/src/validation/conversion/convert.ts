@@ -31,8 +31,6 @@ const UNREPAIRED = 2;
 
 /** Whether a field stays null or missing, although its validator will reject that. */
 export type Keeps = (parent: Fields, key: string) => unknown;
-/** Returns the parts of a container that may need work. */
-export type PartFilter = (container: Container) => readonly Part[];
 
 /**
  * Returns the converted value, or a {@link CoercedNull}.
@@ -44,7 +42,6 @@ export function convert(
   { validator, maxValidationBytes }: Validation,
   root: unknown,
   source: Source,
-  filter?: PartFilter,
   keeps?: Keeps,
   suppliers?: NullSuppliers,
 ): unknown {
@@ -73,8 +70,7 @@ export function convert(
     if (!containers[0] || value instanceof Date) return value;
     // The outermost opaque place is asked for all, which keeps the time linear.
     const isSure = !mayAccept(place, value) || (isOpaque && outer & GUESSED);
-    const only = isSure && (containers[1] ? place.branchOf?.(value) : containers[0]);
-    if (only) return visitParts(only, value, scope);
+    if (isSure && !containers[1]) return visitParts(containers[0], value, scope);
 
     chosen ??= new Map();
     const known = chosen.get(place) ?? new Map<unknown, Candidate>();
@@ -107,15 +103,11 @@ export function convert(
       );
     if (isArray !== Array.isArray(value)) return value;
     let result = value;
-    for (const part of filter ? filter(container) : all) {
-      const place = placeAt(part);
-      const keys = part.isRest && keysOf(container, part, value);
-      for (let at = 0; at < (keys ? keys.length : 1); at++) {
-        const key = (keys ? keys[at] : part.key) as string;
+    for (const part of all) {
+      for (const key of keysOf(container, part, value)) {
         const stored = value[key];
-        if (typeof stored === place.plainType) continue;
         const isUnset = !isArray && (stored === null || stored === undefined);
-        const field = isUnset ? visitUnset(part, value, key, scope) : visit(place, stored, scope);
+        const field = isUnset ? visitUnset(part, value, key as string, scope) : visit(placeAt(part), stored, scope);
         if (field === stored) continue;
         if (field instanceof CoercedNull) return CoercedNull.from([key, ...field]);
         cost += stored === undefined ? ADDED_NULL : stored === null ? DROPPED_NULL : Number(!isContainer(stored));

@@ -11,8 +11,6 @@ export interface Place {
   readonly types: Set<string>;
   readonly literals: unknown[];
   readonly containers: Container[];
-  /** A type whose values stay as they are. Most fields end at this test. */
-  plainType?: string | undefined;
   isOptional?: boolean;
   hasDefault?: boolean;
   hasFallback?: boolean;
@@ -25,8 +23,6 @@ export interface Place {
   isPlainUnion?: boolean;
   hasNestedUnions?: boolean;
   hasUnknownParts?: boolean;
-  /** Returns the only container that a value can match, if a quick test shows that. */
-  branchOf?: ((value: Fields) => Container | undefined) | undefined;
 }
 
 export type NullRule = "kept" | "rejected" | "coerced";
@@ -40,8 +36,6 @@ export interface Container {
   readonly all: readonly Part[];
   /** Whether the output has the keys that `parts` lacks. */
   readonly keepsRest?: boolean | undefined;
-  /** The parts that need some kinds of work, by those kinds. See shortcuts.ts. */
-  active?: (readonly Part[])[];
 }
 
 /** A field, an item, or the other keys of a container. */
