@@ -112,7 +112,7 @@ describe("a validator with a known structure", () => {
   });
 
   it("does not trust exactOptional(), which lets an invalid date through in Zod 4.3", () => {
-    expect(planOf(z.object({ at: z.coerce.date().exactOptional() })).isPure).toBe(false);
+    expect(planOf(z.object({ at: z.coerce.date().exactOptional() })).survives).toBeUndefined();
   });
 
   it("treats a recursive schema as opaque, and reads no getter before the first message", () => {
@@ -126,6 +126,6 @@ describe("a validator with a known structure", () => {
     const children = z.array(tree);
     const value = { at: new Date(1), children: [{ at: new Date(2), children: [] }] };
     expect(schema.decode(schema.encode(value))).toEqual(value);
-    expect(planOf(tree).isPure).toBe(false);
+    expect(planOf(tree).survives).toBeUndefined();
   });
 });

@@ -1,5 +1,5 @@
 // Encodes validated values as JSON. Every client shares this code.
-import type { Planner } from "./json-plan.ts";
+import type { Planner } from "./planner.ts";
 import type { Validation } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
 

@@ -1,7 +1,7 @@
 import { formatValue } from "../internal/format-value.ts";
 import { formatJson } from "../internal/json.ts";
 import type { Schema } from "../schema-info/schema.ts";
-import { type JsonPlan, MAX_UNPROVEN_LENGTH, survives } from "./json-plan.ts";
+import { MAX_UNPROVEN_LENGTH, type Plan } from "./planner.ts";
 
 const encoder = /* @__PURE__ */ new TextEncoder();
 
@@ -14,7 +14,7 @@ const encoder = /* @__PURE__ */ new TextEncoder();
 export function payloadOfOutput(
   output: unknown,
   source: string,
-  plan: JsonPlan,
+  plan: Plan,
   schema: Pick<Schema<unknown>, "decode">,
 ): Uint8Array | undefined {
   try {
@@ -28,15 +28,10 @@ export function payloadOfOutput(
 }
 
 /** Whether a schema certainly reads its validator's output back from the JSON of that output. */
-export function readsBack(
-  output: unknown,
-  json: string,
-  plan: JsonPlan,
-  schema: Pick<Schema<unknown>, "decode">,
-): boolean {
+export function readsBack(output: unknown, json: string, plan: Plan, schema: Pick<Schema<unknown>, "decode">): boolean {
   try {
     // Without an input, the plan checks every field that has a default. Zod does not validate defaults.
-    if (plan.isPure && survives(plan, output, undefined)) return true;
+    if (plan.survives?.(output, undefined)) return true;
     return formatJson(schema.decode(encoder.encode(json))) === json;
   } catch {
     return false;

@@ -2,12 +2,24 @@
 import { formatJson } from "../internal/json.ts";
 import { unlessThrown } from "../internal/unless-thrown.ts";
 import { VALUE } from "./conversion/convert.ts";
-import { quickWalkOf } from "./conversion/quick-walk.ts";
+import { type QuickWalk, quickWalkOf } from "./conversion/quick-walk.ts";
 import { isContainer } from "./fields.ts";
-import { MAX_UNPROVEN_LENGTH, type Plan, survives } from "./json-plan.ts";
 import type { StandardValidator } from "./standard-schema.ts";
 import { toJson, validatedJson } from "./validated-json.ts";
-import { zodPlan } from "./zod-plan.ts";
+import { type Survives, survivalOf } from "./zod-plan.ts";
+
+export interface Plan {
+  /** Undefined unless the validator is pure. */
+  readonly survives: Survives | undefined;
+  readonly quickWalk: QuickWalk;
+  readonly write: typeof validatedJson;
+}
+
+/** Returns a validator's plan, which affects only speed. It is passed in, so that browser bundles can omit it. */
+export type Planner = (validator: StandardValidator) => Plan;
+
+/** The longest JSON that a plan alone can prove readable. Only reading back shows that longer JSON is within a limit. */
+export const MAX_UNPROVEN_LENGTH = 1_000_000;
 
 const plans = new WeakMap<StandardValidator, Plan>();
 
@@ -16,12 +28,12 @@ export function planOf(validator: StandardValidator): Plan {
   const known = plans.get(validator);
   if (known) return known;
   const plan: Plan = {
-    ...zodPlan(validator),
+    survives: survivalOf(validator),
     quickWalk: quickWalkOf(validator),
     write(validation, value, read) {
       const isConverted = plan.quickWalk(value, VALUE);
-      let result = plan.isPure ? toJson(validation, value, isConverted) : undefined;
-      if (result && result[0].length <= MAX_UNPROVEN_LENGTH && survives(plan, result[1], result[2])) return result;
+      let result = plan.survives && toJson(validation, value, isConverted);
+      if (result && result[0].length <= MAX_UNPROVEN_LENGTH && plan.survives?.(result[1], result[2])) return result;
       const input = unlessThrown(() => formatJson(value));
       const isPlain = input !== undefined && isPlainJson(value);
       result ??= toJson(validation, value, isConverted);

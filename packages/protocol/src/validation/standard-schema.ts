@@ -78,7 +78,7 @@ export function resultOf<Output>(
   const { vendor } = standard;
   let hint = "";
   try {
-    const result = validateWithinLimit(validator, value, maxBytes);
+    const result = validateWithinLimit(validator, value, maxBytes, undefined, () => standard.validate(value));
     if (!isPromise(result)) return result;
     result.catch(() => {});
     if (vendor === "zod") {
