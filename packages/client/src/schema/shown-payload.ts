@@ -9,13 +9,13 @@ import {
   isNonPersistent,
   parseJson,
   planOf,
-  readsBack,
 } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
 import { hasValidator, isJsonSchema } from "./is-schema.ts";
 import { declaredPart } from "./json/declared-part.ts";
 import { halvesOf } from "./key-value-schema.ts";
 import { exposedValidatorOf } from "./publishing/exposed-validator.ts";
+import { readsBack } from "./publishing/payload-of-output.ts";
 import type { Schema } from "./schema.ts";
 
 /** Where protobuf-es, protobufjs, ts-proto and protobuf-ts keep the bytes of unknown fields, to encode them again. */
