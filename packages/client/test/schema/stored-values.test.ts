@@ -385,6 +385,12 @@ describe("a function that sees the value first", () => {
       { xId: 1n, count: 2, time },
     ],
     ["counts from the end of a tuple", type(["...", "number[]", "bigint"]), [1, 2, 3], [1, 2, 3n]],
+    [
+      "checks a declared key twice",
+      type({ a: { y: "number" }, "[string]": { at: "Date" } }),
+      { a: { at, y: 1 } },
+      { a: { at, y: 1 } },
+    ],
     ["is on each level of a large value", tree, deep, deep],
     [
       "checks an untyped field",
@@ -394,6 +400,19 @@ describe("a function that sees the value first", () => {
     ],
   ])("gets it as it is stored, if it %s", (_, validator, stored, value) => {
     expect(Schema.json({ validator, definition: false }).decode(bytes(stored))).toStrictEqual(value);
+  });
+
+  it("does not keep the other branches of its union from being converted", () => {
+    const fields = z.object({ at: z.date(), note: z.string().optional(), owner: z.string().nullable() });
+    const text = z.custom((value) => typeof value === "string");
+    for (const validator of [z.union([fields, text]), z.union([text, fields])])
+      expectRead(validator, { at, note: null }, { at, owner: null });
+  });
+
+  it("refuses a send that only a converted value would pass", () => {
+    const validator = before((given) => ({ ...given, year: (given["at"] as Date).getFullYear() }), {});
+    const schema: Schema<unknown> = Schema.json({ validator, definition: false });
+    expect(() => schema.encode({ at: time })).toThrow("a consumer could not read it");
   });
 
   it("does not learn from a value that equals its fallback", () => {

@@ -313,7 +313,7 @@ onEachBroker("a definition beside another client's schema", (behaviour) => {
     await admin.schemas.createSchema(name, java);
     await expect(client.createProducer({ topic })).rejects.toMatchObject(FURTHER_FIELD);
     const ready = reconnect(context, producer);
-    await eventually(() => expect(warnings).toContain("failed to attach, retrying"));
+    await eventually(async () => expect(warnings).toContain("failed to attach, retrying"));
     await listen(topic);
     await admin.schemas.createSchema(name, withFields(...definition.fields, nullable("note", "string")));
     await ready;

@@ -1,4 +1,4 @@
-import { invalidJson, nestedTooDeeply, toFieldErrors } from "@pulsewire/client/internal";
+import { findLeaf, invalidJson, mayBeRounded, nestedTooDeeply, toFieldErrors } from "@pulsewire/client/internal";
 import {
   convertInput,
   decodeJsonText,
@@ -72,8 +72,11 @@ function convertAndValidate(
   maxValidationBytes: number | undefined,
 ): unknown {
   let input: unknown;
+  // Without a structure, nothing would turn a bigint back into the number that the validator expects.
+  const hasLong = findLeaf(value, mayBeRounded) !== undefined && placeOf(validator).containers.length > 0;
+  const exact = hasLong ? withBigints(value) : value;
   try {
-    input = convertInput({ validator, maxValidationBytes }, withBigints(value), PARSED_BODY);
+    input = convertInput({ validator, maxValidationBytes }, exact, PARSED_BODY);
   } catch (error) {
     const issues = firstIssuesOf(error);
     if (issues === undefined) throw error;

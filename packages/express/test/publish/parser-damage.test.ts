@@ -58,6 +58,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
   });
 
   const ids = z.object({ id: z.bigint(), ids: z.array(z.coerce.bigint()), size: z.number() });
+  const wrapped = { "~standard": z.object({ n: z.number() })["~standard"] };
   const alike = '{"id":1152921504606847000,"ids":[-1152921504606847000],"size":1152921504606847000}';
   const twice = '{"id":9007199254740994,"name":"9007199254740994"}';
   it.each<[string, RequestHandler[], Route, string, string?]>([
@@ -67,6 +68,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     ["a raw body with large integers", [keeping], { body: "raw" }, `[${ID},9007199254740994]`],
     ["a large integer after losslessJson()", lossless, { key: id }, LONG],
     ["an id that a number prints alike, for validate", lossless, { validate: ids }, alike],
+    ["a large number, for a wrapped validator", lossless, { validate: wrapped }, '{"n":1500000000000000000}'],
     ["U+FFFD in compact JSON", [json], {}, '{"name":"Zoë \uFFFD","n":[1.5]}'],
     ["U+FFFD after losslessJson()", lossless, {}, '{"name":"\uFFFD"}'],
     ["U+FFFD if the parser has kept the bytes", [keeping], {}, '{"name": "\uFFFD"}', '{"name":"\uFFFD"}'],

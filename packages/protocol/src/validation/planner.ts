@@ -38,7 +38,9 @@ export function planOf(validator: StandardValidator): Plan {
       const isPlain = input !== undefined && isPlainJson(value);
       result ??= toJson(validation, value, isConverted);
       // If the JSON is unchanged, a consumer would parse exactly what was just validated.
-      return isPlain && result[0] === input ? result : validatedJson(validation, value, read, input, result);
+      return isPlain && result[2] === value && result[0] === input
+        ? result
+        : validatedJson(validation, value, read, input, result);
     },
   };
   plans.set(validator, plan);

@@ -24,7 +24,7 @@ export type Source = typeof VALUE | typeof BODY | typeof INPUT | typeof STORED;
 
 /** Bits for the places around a value. */
 type Scope = number;
-/** An opaque place. */
+/** A function that sees the value first. */
 const GUESSED = 1;
 /** A union or a fallback, or a caller that makes no repairs. */
 const UNREPAIRED = 2;
@@ -56,14 +56,16 @@ export function convert(
 
   function visit(place: Place, value: unknown, outer: Scope): unknown {
     const { containers, hasFallback, isOpaque } = place;
-    const scope = outer | (isOpaque ? GUESSED : 0) | (hasFallback || containers[1] ? UNREPAIRED : 0);
+    const scope = outer | (hasFallback || containers[1] || place.isPlainUnion ? UNREPAIRED : 0);
     const before = fallbacks;
     if (hasFallback) fallbacks++;
     if (value === null) return nullRuleOf(place) === "coerced" ? new CoercedNull() : value;
     if (!isContainer(value)) {
       // Only the parser turns a number into a bigint.
       const other =
-        scope === GUESSED || (source === VALUE && typeof value === "bigint") ? value : otherForm(value, place.types);
+        (isOpaque ? scope | GUESSED : scope) === GUESSED || (source === VALUE && typeof value === "bigint")
+          ? value
+          : otherForm(value, place.types);
       if (other === value || !mayAccept(place, value)) return other;
       return choose(place, value, [[other, 1]], limit, hasFallback)[0];
     }
@@ -94,8 +96,9 @@ export function convert(
     return best[0];
   }
 
-  function visitParts(container: Container, value: Fields, scope: Scope): unknown {
-    const { isArray, all } = container;
+  function visitParts(container: Container, value: Fields, outer: Scope): unknown {
+    const { isArray, all, isGuess } = container;
+    const scope = isGuess ? outer | GUESSED : outer;
     if (isArray === undefined)
       return all.reduce(
         (each: unknown, side) => (each instanceof CoercedNull ? each : visit(placeAt(side), each, scope)),

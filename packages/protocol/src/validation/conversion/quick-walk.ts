@@ -63,9 +63,13 @@ function needsWithin(root: Place): Map<Place, number> {
   return needs;
 }
 
-function ownNeeds({ types, containers, coerces, isOpaque, hasFallback }: Place): number {
+function ownNeeds({ types, containers, coerces, isOpaque, hasFallback, isPlainUnion }: Place): number {
   const scalars = (types.has("date") || types.has("bigint") ? SCALARS : 0) | (types.has("number") ? LONGS : 0);
-  return scalars | (coerces || isOpaque ? COERCED_NULLS : 0) | (hasFallback || containers.length > 1 ? HIDES : 0);
+  return (
+    scalars |
+    (coerces || isOpaque ? COERCED_NULLS : 0) |
+    (hasFallback || isPlainUnion || containers.length > 1 ? HIDES : 0)
+  );
 }
 
 function fieldNeeds({ isArray }: Container, part: Part): number {
@@ -87,6 +91,7 @@ function compile(root: Place, needs: Map<Place, number>, work: number, isInPlace
     const { types, containers, isOpaque } = place;
     const hides = (ownNeeds(place) & HIDES) !== 0;
     const mayCoerce = (ownNeeds(place) & COERCED_NULLS) !== 0 && !types.has("null");
+    const isLeft = isOpaque && containers.every(({ isGuess }) => isGuess) && !(within & HIDES);
     const plainType = plainTypeOf(place);
     const isSure = !mayAccept(place, {});
     const branchOf = containers.length > 1 ? indexOf(containers) : () => containers[0];
@@ -94,7 +99,7 @@ function compile(root: Place, needs: Map<Place, number>, work: number, isInPlace
     let only: Visit | undefined;
     const visit: Visit = (value, isHidden) => {
       if (value === null) return mayCoerce ? UNDONE : value;
-      if (isOpaque && !isHidden && !(within & HIDES) && !(work & COERCED_NULLS && isContainer(value))) return value;
+      if (isLeft && !isHidden && !(work & COERCED_NULLS && isContainer(value))) return value;
       if (!isContainer(value)) {
         const other = typeof value === plainType ? value : otherForm(value, types);
         return other === value || (isInPlace && !mayAccept(place, value)) ? other : UNDONE;

@@ -1,5 +1,5 @@
 // Reads one level of an ArkType validator.
-import { addAny, addLiteral, addPipe, container, listParts, NEVER, type Place } from "./structure.ts";
+import { addAny, addContainer, addLiteral, addPipe, listParts, NEVER, type Place } from "./structure.ts";
 
 export function isArkType(schema: unknown): schema is object {
   return Array.isArray(Object(schema).branches);
@@ -19,7 +19,7 @@ export function addArkType(place: Place, root: object): void {
       const items = [...prefix, ...defaultables.map(([item]: unknown[]) => item), ...optionals];
       // The position of the last items depends on the array's length.
       place.isOpaque ||= !!postfix;
-      place.containers.push(container(true, listParts(items), listParts([variadic])));
+      addContainer(place, true, listParts(items), listParts([variadic]));
     } else if (structure) {
       const parts = structure.props.map((prop: { key: string; value: unknown; optional: boolean; inner: object }) => ({
         key: prop.key,
@@ -34,8 +34,10 @@ export function addArkType(place: Place, root: object): void {
           hasKey: (key: string) => index.signature.allows(key),
         }),
       );
+      // An index signature also applies to the declared keys.
+      place.isOpaque ||= rests.length * parts.length > 0;
       if (structure.undeclared === "reject" && rests.length === 0) rests.push({ key: "", schema: NEVER });
-      place.containers.push(container(false, parts, rests, structure.undeclared !== "delete"));
+      addContainer(place, false, parts, rests, structure.undeclared !== "delete");
     } else {
       const { proto, domain, predicate } = inner;
       const type = (proto?.proto ?? proto) === Date ? "date" : proto ? "object" : (domain?.domain ?? domain);

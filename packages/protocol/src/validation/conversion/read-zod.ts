@@ -1,7 +1,7 @@
 // Reads one level of a Zod 3, Zod 4 or Valibot validator. Their schemas have much the same fields.
 import type { Fields } from "../fields.ts";
 import { definitionOf, isSchema, shapeOf } from "../schema-nodes.ts";
-import { addAny, addLiteral, addPipe, container, listParts, NEVER, type Place } from "./structure.ts";
+import { addAny, addContainer, addLiteral, addPipe, listParts, NEVER, type Place } from "./structure.ts";
 
 /** Zod 3 has "ZodDiscriminatedUnion" where Zod 4 has "union", and Valibot has "loose_object" for "object". */
 const AFFIX = /^(?:Zod)?(?:Discriminated|Native|loose_|strict_|exact_)?|_with_rest$/g;
@@ -42,20 +42,21 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
     const mode = name + def.unknownKeys;
     const other = /strict/.test(mode) ? NEVER : /loose|passthrough/.test(mode) && { ...NEVER, type: "any" };
     const rest = given && given._def?.typeName !== "ZodNever" ? given : other;
-    place.containers.push(container(false, listParts(shapeOf(schema)), listParts([rest]), !!rest));
+    addContainer(place, false, listParts(shapeOf(schema)), listParts([rest]), !!rest);
   } else if (type === "record") {
     const schema = def.valueType ?? def.value;
     // A loose record passes some keys on unchecked.
-    place.isOpaque ||= def.mode === "loose";
+    const isGuess = place.isGuess || def.mode === "loose";
+    place.isOpaque ||= isGuess;
     // Zod 4 requires each key of an enum.
     const parts = [...((!def.partial && def.keyType?._zod?.values) || [])].map((key) => ({ key: `${key}`, schema }));
-    place.containers.push(container(false, parts, listParts([schema]), true));
+    addContainer({ ...place, isGuess }, false, parts, listParts([schema]), true);
   } else if (/^(?:array|tuple)$/.test(type)) {
     const rest = def.element ?? def.item ?? def.rest ?? def.type;
-    place.containers.push(container(true, listParts(def.items), listParts([isSchema(rest) && rest])));
+    addContainer(place, true, listParts(def.items), listParts([isSchema(rest) && rest]));
   } else if (type.startsWith("intersect")) {
     const sides: Fields[] = def.options ?? [def.left, def.right];
-    place.containers.push(container(undefined, [], listParts(sides)));
+    addContainer(place, undefined, [], listParts(sides));
     // The sides may also share a scalar or null, which only the validator can tell.
     if (!sides.some((side) => "shape" in side || "entries" in side)) addAny(place);
   } else if (def.options) {
@@ -63,8 +64,10 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
     for (const option of def.options) add(option);
   } else if (type === "lazy" && !def.async) {
     // Valibot passes the value to a getter, which may return another schema for each.
-    if (def.getter.length > 0) addAny(place);
-    add(zod.innerType ?? def.getter());
+    const isFixed = def.getter.length === 0;
+    if (!isFixed) addAny(place);
+    const target = zod.innerType ?? def.getter();
+    addPipe(place, isFixed ? [target] : [0, target], isStep, add);
   } else if (def.in ?? def.effect) {
     const steps = def.in ? [def.in, def.out] : def.effect.type === "preprocess" ? [0, def.schema] : [def.schema, 0];
     addPipe(place, steps, isStep, add);

@@ -15,8 +15,10 @@ export interface Place {
   hasDefault?: boolean;
   hasFallback?: boolean;
   coerces?: boolean;
-  /** Whether a function sees the value first. The rest of the structure is then a guess, so the validator must be asked. */
+  /** Whether its structure does not show all that it accepts, so that the validator must be asked. */
   isOpaque?: boolean;
+  /** Set while the schemas behind a function are read. */
+  isGuess?: boolean | undefined;
   /** The answer of `nullRuleOf()`. */
   nullRule?: NullRule;
   /** Whether it has a union of Zod or Valibot without a discriminator. */
@@ -36,6 +38,8 @@ export interface Container {
   readonly all: readonly Part[];
   /** Whether the output has the keys that `parts` lacks. */
   readonly keepsRest?: boolean | undefined;
+  /** Whether a function sees the value first. */
+  readonly isGuess: boolean | undefined;
 }
 
 /** A field, an item, or the other keys of a container. */
@@ -55,15 +59,17 @@ export interface Part {
 /** The schema for the other keys of a strict object. */
 export const NEVER = { kind: "schema", type: "never" } as const;
 
-export function container(isArray: boolean | undefined, parts: Part[], rests: Part[], keepsRest?: boolean): Container {
+export function addContainer(
+  { containers, isGuess }: Place,
+  isArray: boolean | undefined,
+  parts: Part[],
+  rests: Part[],
+  keepsRest?: boolean,
+): void {
   // Setting that key would replace the prototype.
   const own = parts.filter(({ key }) => key !== "__proto__");
-  return {
-    isArray,
-    parts: own,
-    all: [...own, ...rests.map((rest) => ({ ...rest, isRest: true }))],
-    keepsRest,
-  };
+  const all = [...own, ...rests.map((rest) => ({ ...rest, isRest: true }))];
+  containers.push({ isArray, parts: own, all, keepsRest, isGuess });
 }
 
 export function listParts(schemas: object = []): Part[] {
@@ -93,9 +99,11 @@ export function addPipe<Schema>(
   isSchema: (step: unknown) => step is Schema,
   add: (step: Schema) => void,
 ): void {
+  const { isGuess } = place;
   steps.forEach((step, index) => {
     // A function after a typed schema only gets the values that the structure shows.
-    place.isOpaque ||= index === 0 ? !isSchema(step) : isSchema(step) || place.types.has("any");
+    if (index === 0 ? !isSchema(step) : isSchema(step) || place.types.has("any")) place.isOpaque = place.isGuess = true;
     if (isSchema(step)) add(step);
   });
+  place.isGuess = isGuess;
 }
