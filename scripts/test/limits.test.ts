@@ -73,7 +73,7 @@ const TESTS: Record<string, Record<string, [string, ...string[]]>> = {
     [SCHEMAS]: ["limits an Avro value to 32 MiB, plus 1 KiB for each byte of its payload"],
   },
   "[Issues of a validator](#validation)": {
-    "client/test/schema/validation-limit.test.ts": ["weighs depth, and reads the value with a higher limit"],
+    "client/test/schema/validation-limit.test.ts": ["weighs depth, and does not count the dates to restore"],
     "conformance/test/resources/costly-values.test.ts": [
       "stops %s on costly values, and not on large ones",
       "keeps routes, the gateway, workers, NestJS and requests running with %s",

@@ -31,8 +31,8 @@ function commandsFor(prefix: string): string[] {
 
 /** Waits for the report of a new refusal, which follows all earlier reports. */
 async function settle(client: PulsarClient, topic: string): Promise<void> {
-  await client.createProducer({ topic, schema: Schema.string });
-  await expect(client.createProducer({ topic: define(topic, old) })).rejects.toMatchObject(refused);
+  await client.createProducer({ topic: define(topic, old) });
+  await expect(client.createProducer({ topic, schema: Schema.string })).rejects.toMatchObject(refused);
   await until(() => commandsFor(topic)[0]);
 }
 

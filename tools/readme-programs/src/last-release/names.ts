@@ -14,6 +14,9 @@ const KINDS = {
   name: /\w+[A-Z_]\w*/gu,
 };
 
+/** Fields of the last release's internal types. The docs use these words too, but not for an option. */
+const NOT_OPTIONS = new Set(["coerce", "in", "other", "parse", "sequence"]);
+
 /** Lines of source code, each after its file's path and a NUL. */
 export type Source = string;
 
@@ -38,6 +41,7 @@ function namesShown(markdown: string, words = [/\w+/gu, /[\w-]+/gu, /[\w.-]+/gu]
 function namesByKind(source: Source): ReadonlyMap<string, ReadonlySet<string>> {
   const code = source.replaceAll(/^.*\0/gmu, "");
   const names = new Map(Object.entries(KINDS).map(([kind, pattern]) => [kind, new Set(code.match(pattern))]));
+  for (const name of NOT_OPTIONS) names.get("option")?.delete(name);
   const entryLines = /^(packages\/\w+\/src\/(?!internal)(?:\w+\/)?(?:index|shared-exports)\.ts)\0(.*)/gmu;
   for (const [, file, line = ""] of source.matchAll(entryLines)) {
     const kind = `export of ${file}`;

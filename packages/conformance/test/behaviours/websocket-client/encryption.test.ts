@@ -31,7 +31,7 @@ onEachBroker("an encrypted message over WebSocket", (behaviour) => {
     expect(values(messages)).toEqual(numbered(20));
     expect(messages[0]).toMatchObject({ key: "visible", encryptionContext: undefined });
     const [unread] = await take(withoutKey, 1);
-    expect(unread?.value).not.toBe("m-0");
+    expect(Buffer.from(unread?.data ?? "m-0").toString()).not.toBe("m-0");
     expect(unread?.encryptionContext).toMatchObject({ keys: { k: {} } });
   });
 
