@@ -149,6 +149,6 @@ it("keeps a reset in the data folder", async () => {
   await post(commandsFor("stored")[0] ?? "");
   await broker.stop();
   await broker.start();
-  await expect(client.createProducer({ topic: "stored", schema: Schema.string })).rejects.toMatchObject(refused);
-  await client.createProducer({ topic: define("stored", old) });
+  await expect(client.createProducer({ topic: define("stored", old) })).rejects.toThrow("incompatible");
+  await client.createProducer({ topic: "stored", schema: Schema.string });
 });

@@ -48,14 +48,16 @@ function findLoss(value: unknown, name: string | number): Loss | undefined {
     }
     return undefined;
   }
-  // Prisma's queries are plain objects.
-  const kind = typeof part["then"] === "function" ? "Promise" : part.constructor !== Object && hiddenKind(part);
+  const kind = part.constructor !== Object && hiddenKind(part);
   if (kind) return [kind];
   for (const key in part) {
     const field = part[key];
     // Most fields end here, without a call.
     if (typeof field === "string" || field === null || (typeof field === "number" && field - field === 0)) continue;
-    const loss = Object.hasOwn(part, key) && findLoss(field, key);
+    // Prisma's queries are plain objects.
+    if (key === "then" && typeof field === "function") return ["Promise"];
+    // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 removes this form of the check from a for-in loop
+    const loss = Object.prototype.hasOwnProperty.call(part, key) && findLoss(field, key);
     if (loss) return [key, ...loss];
   }
   return undefined;
@@ -63,6 +65,7 @@ function findLoss(value: unknown, name: string | number): Loss | undefined {
 
 /** Names an object whose content is not in its own fields. Uses tags, because `instanceof` fails across realms. */
 function hiddenKind(part: Part): string | false {
+  if (typeof part["then"] === "function") return "Promise";
   const tag = Object.prototype.toString.call(part).slice(8, -1);
   const keys = Object.keys(part);
   // An error may carry its message as a field, as Nest's HttpException does.

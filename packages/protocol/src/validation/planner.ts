@@ -3,6 +3,7 @@ import { formatJson } from "../internal/json.ts";
 import { unlessThrown } from "../internal/unless-thrown.ts";
 import { VALUE } from "./conversion/convert.ts";
 import { type QuickWalk, quickWalkOf } from "./conversion/quick-walk.ts";
+import { smallLengthOf } from "./cost/validation-limit.ts";
 import { isContainer } from "./fields.ts";
 import type { StandardValidator } from "./standard-schema.ts";
 import { toJson, validatedJson } from "./validated-json.ts";
@@ -11,6 +12,8 @@ import { type Survives, survivalOf } from "./zod-plan.ts";
 export interface Plan {
   /** Undefined unless the validator is pure. */
   readonly survives: Survives | undefined;
+  /** JSON up to this length needs no validation limit. */
+  readonly smallLength: number;
   readonly quickWalk: QuickWalk;
   readonly write: typeof validatedJson;
 }
@@ -29,6 +32,7 @@ export function planOf(validator: StandardValidator): Plan {
   if (known) return known;
   const plan: Plan = {
     survives: survivalOf(validator),
+    smallLength: smallLengthOf(validator),
     quickWalk: quickWalkOf(validator),
     write(validation, value, read) {
       const isConverted = plan.quickWalk(value, VALUE);
