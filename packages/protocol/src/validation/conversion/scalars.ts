@@ -13,8 +13,9 @@ export function otherForm(value: unknown, types: Pick<Set<string>, "has">): unkn
 export function toDate(text: string): Date | undefined {
   if (!DATE_TIME.test(text)) return undefined;
   const date = new Date(text);
-  const dayText = text.slice(0, text.indexOf("T"));
-  const day = Number(dayText.slice(-2));
+  const end = text.indexOf("T");
+  const day = Number(text[end - 2]) * 10 + Number(text[end - 1]);
   // Date would turn February 30 into March 2.
-  return !Number.isNaN(date.getTime()) && (day < 29 || new Date(dayText).getUTCDate() === day) ? date : undefined;
+  const exists = day < 29 || new Date(text.slice(0, end)).getUTCDate() === day;
+  return exists && !Number.isNaN(date.getTime()) ? date : undefined;
 }
