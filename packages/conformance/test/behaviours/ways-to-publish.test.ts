@@ -40,6 +40,8 @@ const misspelt = {
   value: { customer, emial: "ada@example.com" },
   result: REFUSED,
 } as const;
+/** The defaults belong to a schema's `decode`, so a copy with another one lacks them. */
+const withAvroDefaults = (value: object) => (way: string) => (way.endsWith("its own decode") ? REFUSED : value);
 const datedSlot = (slot: object) =>
   order({ slot: z.union([z.object(slot), z.object({ note: z.string().optional() })]) });
 
@@ -274,7 +276,14 @@ const INPUTS: readonly Input[] = [
     format: { ...order({ count: z.int() }), avroDefinition: withCustomer({ name: "count", type: "long", default: 7 }) },
     value: { customer },
     result: REFUSED,
+    except: { "Older bodies": withAvroDefaults({ customer, count: 7 }) },
     isInGate: true,
+  },
+  {
+    title: "a misspelt field with an Avro default",
+    format: { ...order({ count: z.int() }), avroDefinition: withCustomer({ name: "count", type: "long", default: 7 }) },
+    value: { customer, cuont: 2 },
+    result: REFUSED,
   },
   {
     title: "a missing nullable field whose Avro default is null",
@@ -284,6 +293,7 @@ const INPUTS: readonly Input[] = [
     },
     value: { customer },
     result: REFUSED,
+    except: { "Older bodies": withAvroDefaults({ customer, email: null }) },
   },
   {
     title: "a misspelt field of a JSON schema without a validator",

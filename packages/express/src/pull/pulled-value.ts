@@ -5,7 +5,7 @@ import type { RouteLog } from "../http/route-log.ts";
 import { definedData } from "../sse/event-data.ts";
 import { Gap } from "../sse/gaps.ts";
 
-/** What a topic definition makes of a pulled message's payload. */
+/** A pulled message's payload, as its topic definition reads it. */
 export type PulledValue =
   { readonly data: Buffer; readonly text: string | null } | { readonly data: null; readonly errors: readonly object[] };
 
