@@ -1,5 +1,5 @@
 // Finds what a body parser may have changed before Pulsewire saw the body, for Express's routes and the NestJS pipe.
-import { InvalidValueError, isRecord } from "@pulsewire/protocol/internal";
+import { InvalidValueError, isRecord, unlessThrown } from "@pulsewire/protocol/internal";
 import { findLeaf } from "../util/find-leaf.ts";
 import { nestedTooDeeply, schemaMismatch } from "./body-problems.ts";
 import type { Problem } from "./problem.ts";
@@ -106,10 +106,5 @@ export function jsonAsFormProblemOf(body: unknown): Problem | undefined {
 }
 
 function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return unlessThrown(() => JSON.parse(text)) !== undefined;
 }
