@@ -23,12 +23,12 @@ it("bundles the WebSocket client within its size budget and without Node modules
   expect(code).not.toMatch(/node:|require\(|RSA-OAEP|~standard/u);
 });
 
-it("adds at most 9.2 KiB for topic definitions", async () => {
+it("adds at most 9.25 KiB for topic definitions", async () => {
   const definitions =
     'import { defineRequest, defineTopic } from "@pulsewire/protocol/topics"; globalThis.topics = [defineRequest, defineTopic];';
   const without = await bundleForBrowsers(createOutsideFolder({ "main.js": program }));
   const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program + definitions }));
-  expect(gzipSync(code).length - gzipSync(without).length).toBeLessThan(9.2 * 1024);
+  expect(gzipSync(code).length - gzipSync(without).length).toBeLessThan(9.25 * 1024);
   expect(code).not.toMatch(/node:|require\(/u);
 });
 

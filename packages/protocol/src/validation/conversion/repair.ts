@@ -15,6 +15,9 @@ interface Issue extends ValidationIssue {
 /** The new value of a field or item. Undefined leaves it out. */
 type Change = readonly [parent: Fields, key: string, value: unknown];
 
+/** Limits the total length of the paths of the nulls to try, whose memory the validation limit does not count. */
+const MAX_STEPS = 5e5;
+
 /**
  * Returns a function that changes a value in place, and returns whether it did. It tries a rejected null as a missing
  * field, and the reverse. A field that is rejected again is changed back.
@@ -23,6 +26,7 @@ type Change = readonly [parent: Fields, key: string, value: unknown];
  * @param swapped receives the paths of those fields
  */
 export function repairOf(root: unknown[], swapped: Path[], keeps: Keeps): (issues: readonly Issue[]) => boolean {
+  let steps = 0;
   const swaps = new Map<Fields, Map<string, number>>();
 
   function changesFor(issues: readonly Issue[], base: Path, seen: Set<unknown>, isBranch = true): (Change | 0)[] {
@@ -38,8 +42,12 @@ export function repairOf(root: unknown[], swapped: Path[], keeps: Keeps): (issue
         const counts = swaps.get(parent) ?? new Map<string, number>();
         const count = counts.get(key) ?? 0;
         if (isBranch || count > 1 || Array.isArray(parent) || keeps(parent, key)) return [0];
+        if (count === 0) {
+          steps += path.length;
+          if (steps > MAX_STEPS) return [0];
+          swapped.push(path);
+        }
         swaps.set(parent, counts.set(key, count + 1));
-        swapped.push(path);
         return [[parent, key, value === null ? undefined : null]];
       }
       const { errors = [], issues: mixed = [], unionErrors = [] } = issue;
