@@ -40,8 +40,11 @@ const misspelt = {
   value: { customer, emial: "ada@example.com" },
   result: REFUSED,
 } as const;
-/** The defaults belong to a schema's `decode`, so a copy with another one lacks them. */
-const withAvroDefaults = (value: object) => (way: string) => (way.endsWith("its own decode") ? REFUSED : value);
+/** The defaults belong to a schema's `decode`, so a copy with another one lacks them, and so does `validate`. */
+const withAvroDefaults = (value: object) => ({
+  "Older bodies": (way: string) => (way.endsWith("its own decode") ? REFUSED : value),
+  "No definition": (way: string) => (way.endsWith("validate") ? REFUSED : value),
+});
 const datedSlot = (slot: object) =>
   order({ slot: z.union([z.object(slot), z.object({ note: z.string().optional() })]) });
 
@@ -276,7 +279,7 @@ const INPUTS: readonly Input[] = [
     format: { ...order({ count: z.int() }), avroDefinition: withCustomer({ name: "count", type: "long", default: 7 }) },
     value: { customer },
     result: REFUSED,
-    except: { "Older bodies": withAvroDefaults({ customer, count: 7 }) },
+    except: withAvroDefaults({ customer, count: 7 }),
     isInGate: true,
   },
   {
@@ -293,7 +296,7 @@ const INPUTS: readonly Input[] = [
     },
     value: { customer },
     result: REFUSED,
-    except: { "Older bodies": withAvroDefaults({ customer, email: null }) },
+    except: withAvroDefaults({ customer, email: null }),
   },
   {
     title: "a misspelt field of a JSON schema without a validator",
