@@ -12,6 +12,7 @@ export interface AttachedConsumer {
   readonly consumerId: number | bigint;
   readonly consumerName: string;
   readonly readCompacted: boolean;
+  readonly isAutoConsume: boolean;
   readonly subscription: Subscription;
   /** FLOW. @throws ServerFailure for 0 permits, which closes the connection */
   flow(permits: number): void;

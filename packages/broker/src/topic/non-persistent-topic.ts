@@ -88,7 +88,7 @@ export class NonPersistentTopic implements Topic, ProducerContext {
       throw new ServerFailure(ServerError.ConsumerBusy, "Topic reached max consumers limit");
     }
     this.lastUsedMs = this.core.clock.now();
-    return this.schema.track(await this.#subscriptionOf(request.subscription).addConsumer(request), request);
+    return await this.#subscriptionOf(request.subscription).addConsumer(request);
   }
 
   deleteSubscription(name: string, force: boolean): void {

@@ -158,7 +158,7 @@ export class PersistentTopic implements ReadableTopic, PublisherTopic, ProducerC
       this.schema.hasOnlyAutoConsumers(this.subscriptions);
     this.schema.checkConsumer(request, this.policies, isIdle);
     this.lastUsedMs = this.core.clock.now();
-    return this.schema.track(await this.topicSubscriptions.subscribe(request, this.policies), request);
+    return await this.topicSubscriptions.subscribe(request, this.policies);
   }
 
   createSubscription(

@@ -4,7 +4,7 @@ import type { Policies } from "../catalog/policies.ts";
 import type { BrokerCore } from "../core/broker-core.ts";
 import type { SchemaCompatibilityStrategy } from "../schema/compatibility-strategy.ts";
 import { ServerFailure } from "../server-failure.ts";
-import type { AttachedConsumer, Subscription } from "../subscription/subscription.ts";
+import type { Subscription } from "../subscription/subscription.ts";
 import type { ProducerRequest, SubscribeRequest } from "./topic.ts";
 
 const EXCEPTION = "org.apache.pulsar.broker.service.schema.exceptions.IncompatibleSchemaException";
@@ -13,7 +13,6 @@ const EXCEPTION = "org.apache.pulsar.broker.service.schema.exceptions.Incompatib
 export class TopicSchema {
   readonly #core: BrokerCore;
   readonly #topic: string;
-  readonly #autoConsumers: WeakSet<AttachedConsumer> = new WeakSet();
 
   constructor(core: BrokerCore, name: TopicName) {
     this.#core = core;
@@ -60,16 +59,10 @@ export class TopicSchema {
     });
   }
 
-  /** Records a new consumer's kind of schema, and returns the consumer. */
-  track(consumer: AttachedConsumer, { isAutoConsume }: SubscribeRequest): AttachedConsumer {
-    if (isAutoConsume === true) this.#autoConsumers.add(consumer);
-    return consumer;
-  }
-
   /** AUTO_CONSUME consumers read any schema, so a topic that has no others can still adopt one. */
   hasOnlyAutoConsumers(subscriptions: ReadonlyMap<string, Subscription>): boolean {
     for (const { consumers } of subscriptions.values()) {
-      if (consumers.some((consumer) => !this.#autoConsumers.has(consumer))) return false;
+      if (consumers.some((consumer) => !consumer.isAutoConsume)) return false;
     }
     return true;
   }

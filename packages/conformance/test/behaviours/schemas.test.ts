@@ -252,6 +252,21 @@ onEachBroker("a key/value schema", (behaviour) => {
   });
 });
 
+onEachBroker("Schema.autoConsume", (behaviour) => {
+  behaviour("lets a consumer that subscribes at the same moment register its schema", async (context) => {
+    const { admin, topic } = context;
+    const client = context.connect();
+    // So the broker gets both requests in one read.
+    await first.load?.();
+    await client.subscribe({ topic, subscription: "first", schema: Schema.autoConsume });
+    await Promise.all([
+      client.subscribe({ topic, subscription: "any", schema: Schema.autoConsume }),
+      client.subscribe({ topic, subscription: "typed", schema: first }),
+    ]);
+    expect(await admin.schemas.getSchemaInfo(topic)).toMatchObject({ type: "AVRO" });
+  });
+});
+
 onEachBroker("Schema.autoProduceBytes", (behaviour) => {
   behaviour("validates payloads against the topic's schema", async ({ connect, topic }) => {
     const client = connect();

@@ -40,6 +40,7 @@ export class Consumer implements AttachedConsumer {
   readonly type: SubscriptionType;
   readonly priorityLevel: number;
   readonly readCompacted: boolean;
+  readonly isAutoConsume: boolean;
   readonly metadata: Readonly<Record<string, string>>;
   readonly keySharedMeta: KeySharedMeta | undefined;
   readonly connectedSinceMs: number;
@@ -79,6 +80,7 @@ export class Consumer implements AttachedConsumer {
     this.type = request.type;
     this.priorityLevel = request.priorityLevel;
     this.readCompacted = request.readCompacted;
+    this.isAutoConsume = request.isAutoConsume ?? false;
     this.metadata = request.metadata;
     this.keySharedMeta = request.keySharedMeta;
     this.epoch = request.type === "Exclusive" || request.type === "Failover" ? request.consumerEpoch : undefined;
