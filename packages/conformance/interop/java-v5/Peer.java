@@ -73,11 +73,20 @@ public final class Peer {
             producers.put(topic, client.newProducer(schema).topic(topic).batchingPolicy(batching).create());
         }
         List<CompletableFuture<?>> sent = new ArrayList<>();
+        boolean isFirst = true;
         for (JsonElement element : request.getAsJsonArray("messages")) {
             JsonObject message = element.getAsJsonObject();
             Note note = new Note();
             note.payload = text(message, "payload");
-            sent.add(producers.get(topic).async().newMessage().key(text(message, "key")).value(note).send());
+            String key = text(message, "key");
+            // An asynchronous send to a segment that was just sealed may never complete. A synchronous one waits for
+            // the new layout.
+            if (isFirst) {
+                producers.get(topic).newMessage().key(key).value(note).send();
+            } else {
+                sent.add(producers.get(topic).async().newMessage().key(key).value(note).send());
+            }
+            isFirst = false;
         }
         for (CompletableFuture<?> receipt : sent) {
             receipt.get();

@@ -44,8 +44,11 @@ export async function cachedBuild(
   await build(target);
   await mkdir(join(target, "built"));
   if (target !== folder) {
-    await rm(folder, { recursive: true, force: true });
-    await rename(target, folder);
+    await rename(target, folder).catch((error: unknown) => {
+      // Another test file may have finished the same build first, and be using it.
+      if (!existsSync(mark)) throw error;
+      return rm(target, { recursive: true });
+    });
   }
   report(`built the ${peer} peer`);
   return folder;

@@ -153,6 +153,8 @@ export class Peer implements AsyncDisposable {
     if (this.#failure !== undefined) return;
     const closed = new Promise((resolve) => this.#child.once("close", resolve));
     this.#child.stdin.end();
+    // A peer that is stuck in a request never sees the end of its input.
+    if (this.#waiting.size > 0) this.#child.kill("SIGKILL");
     await closed;
   }
 
