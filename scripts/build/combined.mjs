@@ -41,7 +41,7 @@ function isNeeded({ npm_lifecycle_event: hook, npm_command: command = "", npm_co
 
 /** @param {PublishedPackage} source */
 function build(source) {
-  const { folder, scripts, version, type, sideEffects } = source;
+  const { folder, scripts, version, type, sideEffects, browser } = source;
   const target = resolve(combinedPath(source, ""));
   mkdirSync(target, { recursive: true });
   const options = { cwd: folder, stdio: "inherit" };
@@ -49,8 +49,8 @@ function build(source) {
   const args = [resolve("scripts/build/package.mjs"), "--out", join(target, "dist"), "--", ...compilerFlags];
   execFileSync(process.execPath, args, options);
   for (const file of copiedPaths(source)) if (file !== "dist") copy(join(folder, file), join(target, file));
-  // The commands read their version from this file, and bundlers read sideEffects from the nearest package.json.
-  writeFileSync(join(target, "package.json"), `${JSON.stringify({ version, type, sideEffects })}\n`);
+  // The commands read their version from this file, and bundlers read the other fields from the nearest package.json.
+  writeFileSync(join(target, "package.json"), `${JSON.stringify({ version, type, sideEffects, browser })}\n`);
 }
 
 /** @param {string} file */

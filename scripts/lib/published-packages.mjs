@@ -13,6 +13,7 @@ import { workspacePackages } from "./workspace.mjs";
  * @property {string} version
  * @property {string} type
  * @property {boolean} sideEffects
+ * @property {Record<string, string>} [browser]
  * @property {string[]} files
  * @property {Record<string, ExportTarget>} exports
  * @property {Record<string, string>} scripts

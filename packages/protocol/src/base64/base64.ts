@@ -2,28 +2,19 @@
  * Standard padded base64. Imports no Node module, so it runs in browsers, but uses the global Buffer when available
  * because that is much faster for large payloads.
  */
+import { NodeBuffer } from "../host/node.ts";
 
 const MAX_ON_HEAP_BYTES = 64;
 const VALID = /^[A-Za-z0-9+/]*={0,2}$/;
 // Buffer reads only the low byte of each character, so it would decode "Ł" (U+0141) as "A".
 const WIDE_CHARACTER = /[\u0100-\uffff]/;
 
-interface BufferHost {
-  readonly Buffer?: {
-    from(bytes: ArrayBufferLike, offset: number, length: number): { toString(encoding: "base64"): string };
-    from(bytes: Uint8Array): { toString(encoding: "base64"): string };
-    from(text: string, encoding: "base64"): Uint8Array;
-  };
-}
-
-const host = globalThis as unknown as BufferHost;
-
 /** Encodes bytes as padded base64. */
 export function toBase64(bytes: Uint8Array): string {
-  if (host.Buffer !== undefined) {
+  if (NodeBuffer !== undefined) {
     // V8 keeps a short array on its heap, and reading `buffer` would move it off the heap.
-    if (bytes.length <= MAX_ON_HEAP_BYTES) return host.Buffer.from(bytes).toString("base64");
-    return host.Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
+    if (bytes.length <= MAX_ON_HEAP_BYTES) return NodeBuffer.from(bytes).toString("base64");
+    return NodeBuffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
   }
   return encodeBase64(bytes);
 }
@@ -37,9 +28,9 @@ export function fromBase64(text: string): Uint8Array | undefined {
   if (unpadded % 4 === 1) return undefined;
   // Padding, if present, must complete a group of four.
   if (unpadded !== text.length && text.length % 4 !== 0) return undefined;
-  if (host.Buffer !== undefined) {
+  if (NodeBuffer !== undefined) {
     if (WIDE_CHARACTER.test(text)) return undefined;
-    const bytes = host.Buffer.from(text, "base64");
+    const bytes = NodeBuffer.from(text, "base64");
     // Buffer skips invalid characters, so checking the length detects them faster than scanning the input.
     if (bytes.length !== Math.floor((unpadded * 3) / 4)) return undefined;
     if (text.includes("-") || text.includes("_") || ![-1, unpadded].includes(text.indexOf("="))) return undefined;

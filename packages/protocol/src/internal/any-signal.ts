@@ -1,3 +1,4 @@
+import { nodeProcess } from "../host/node.ts";
 import { onAbort } from "./on-abort.ts";
 
 /**
@@ -14,10 +15,11 @@ interface Combined {
 // Node 20 holds the sources weakly, so a relay or an AbortSignal.timeout() could be collected before it fires.
 const combined = new WeakMap<AbortSignal, Combined>();
 const usage = new WeakMap<AbortSignal, { uses: number; relay?: AbortController }>();
-const collectedRelays = new FinalizationRegistry<WeakRef<() => void>>((remove) => remove.deref()?.());
+const collectedRelays = /* @__PURE__ */ new FinalizationRegistry<WeakRef<() => void>>((remove) => remove.deref()?.());
 
 /** Like `AbortSignal.any`, but safe to call any number of times with a long-lived signal. */
 export function anySignal(...signals: AbortSignal[]): AbortSignal {
+  if (!nodeProcess) return AbortSignal.any(signals);
   const aborted = signals.find((signal) => signal.aborted);
   if (aborted !== undefined) return AbortSignal.abort(aborted.reason);
   const sources = signals.flatMap((signal) => combined.get(signal)?.sources ?? signal);
@@ -31,9 +33,9 @@ export function anySignal(...signals: AbortSignal[]): AbortSignal {
     }),
   );
   try {
-    globalThis.process.getBuiltinModule("events").setMaxListeners(0, any);
+    nodeProcess.getBuiltinModule?.("events").setMaxListeners(0, any);
   } catch {
-    // Only Node's own signals have a listener limit. Those of browsers and jsdom do not.
+    // Only Node's own signals have a listener limit. Those of jsdom do not.
   }
   combined.set(any, { sources, relays });
   return any;

@@ -1,3 +1,4 @@
+import { nodeProcess } from "../host/node.ts";
 import { isPromise } from "./is-promise.ts";
 import type { WarningCode } from "./warning-codes.ts";
 
@@ -60,11 +61,10 @@ export function reportEach(
   fields?: LogFields,
 ): void {
   const text = escapeControls(message);
-  const host: { process?: Partial<Pick<NodeJS.Process, "emitWarning">>; console: Pick<Logger, "warn"> } = globalThis;
   if (logger !== silentLogger) safeLogger(logger)[level](text, { code, ...fields });
-  else if (host.process?.emitWarning) {
-    host.process.emitWarning(text, { type: "PulsewireWarning", code, ...detailOf(fields?.["error"]) });
-  } else host.console.warn(`[${code}] PulsewireWarning: ${text}`);
+  else if (nodeProcess?.emitWarning) {
+    nodeProcess.emitWarning(text, { type: "PulsewireWarning", code, ...detailOf(fields?.["error"]) });
+  } else globalThis.console.warn(`[${code}] PulsewireWarning: ${text}`);
 }
 
 function detailOf(error: unknown): { readonly detail?: string } {

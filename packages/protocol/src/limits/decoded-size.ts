@@ -1,3 +1,4 @@
+import { nodeProcess } from "../host/node.ts";
 import { totalHeapBytes } from "./heap-size.ts";
 
 const MIB = 1024 * 1024;
@@ -12,6 +13,7 @@ let heapShare: number | undefined;
  * keeps arrays and objects below the sizes at which V8 aborts, and applies where the heap size is unknown.
  */
 export function maxDecodedBytes(): number {
+  if (!nodeProcess) return 1024 * MIB;
   heapShare ??= Math.min(1024 * MIB, Math.max(128 * MIB, totalHeapBytes() / 4));
   return heapShare;
 }

@@ -1,7 +1,7 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
 import { isRecord } from "../internal/type-guards.ts";
-import { type JsonObject, parseJsonObject, scalarText, textMap } from "./json-fields.ts";
+import { type JsonObject, parseJsonObject, parseLeadingObject, scalarText, textMap } from "./json-fields.ts";
 
 /** How a message was encrypted, for sessions with `cryptoFailureAction=CONSUME`. */
 export interface EncryptionContextJson {
@@ -86,7 +86,7 @@ export function formatConsumerCommand(command: ConsumerCommand): string {
 
 /** Parses a command like Pulsar's WebSocket service: a missing or unknown `type` means an acknowledgement. */
 export function parseConsumerCommand(text: string): ConsumerCommand | CommandRefusal {
-  const json = parseJsonObject(text);
+  const json = parseLeadingObject(text);
   if (json === undefined) return notAnObject(text);
   switch (json["type"]) {
     case "isEndOfTopic":
@@ -104,7 +104,7 @@ export function parseConsumerCommand(text: string): ConsumerCommand | CommandRef
 
 /** Parses a reader command. Its `messageId` is ignored. */
 export function parseReaderCommand(text: string): ReaderCommand | CommandRefusal {
-  const json = parseJsonObject(text);
+  const json = parseLeadingObject(text);
   if (json === undefined) return notAnObject(text);
   const { type, count, permitMessages = 0 } = json as Readonly<Record<string, unknown>>;
   if (type === "isEndOfTopic") return { kind: "is-end-of-topic" };

@@ -1,7 +1,7 @@
 import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
 import { isRecord } from "../internal/type-guards.ts";
-import { parseJsonObject, scalarText, textMap } from "./json-fields.ts";
+import { parseLeadingObject, scalarText, textMap } from "./json-fields.ts";
 
 /** A data key that the client has encrypted for one recipient. */
 export interface WrappedKeyJson {
@@ -29,7 +29,7 @@ export function parseEncryptionKeys(text: string): EncryptionKeys {
 
 function wrappedKeys(text: string): Readonly<Record<string, unknown>> | undefined {
   const bytes = fromBase64(text);
-  return bytes === undefined ? undefined : parseJsonObject(new TextDecoder().decode(bytes));
+  return bytes === undefined ? undefined : parseLeadingObject(new TextDecoder().decode(bytes));
 }
 
 function readKey(name: string, key: unknown): WrappedKeyJson {

@@ -1,20 +1,18 @@
 import { isRecord } from "../internal/type-guards.ts";
+import { unlessThrown } from "../internal/unless-thrown.ts";
 import { endOfJsonString, parseBoundedJson } from "../limits/bounded-json.ts";
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-/**
- * Parses the JSON object at the start of a string, or returns undefined. Ignores trailing content, like Pulsar's
- * WebSocket service.
- */
+/** Parses a JSON object, or returns undefined. */
 export function parseJsonObject(text: string): JsonObject | undefined {
-  try {
-    const value = parseBoundedJson(text);
-    return isRecord(value) ? value : undefined;
-  } catch {
-    const end = endOfObject(text);
-    return end === text.length ? undefined : parseJsonObject(text.slice(0, end));
-  }
+  const value = unlessThrown(() => parseBoundedJson(text));
+  return isRecord(value) ? value : undefined;
+}
+
+/** Parses a client's JSON object. Ignores trailing content, like Pulsar's WebSocket service. */
+export function parseLeadingObject(text: string): JsonObject | undefined {
+  return parseJsonObject(text) ?? parseJsonObject(text.slice(0, endOfObject(text)));
 }
 
 /** Wraps each number of a valid JSON text in quotes, so that parsing keeps it as it was written. */
@@ -32,7 +30,7 @@ export function quoteNumbers(text: string): string {
   return quoted + text.slice(copied);
 }
 
-/** Returns the index after the first object's closing brace, or the string's length if there is none. */
+/** Returns the index after the first object's closing brace, or 0 if there is none. */
 function endOfObject(text: string): number {
   let depth = 0;
   let isInString = false;
@@ -44,7 +42,7 @@ function endOfObject(text: string): number {
     else if (char === "}") depth -= 1;
     if (depth === 0 && char === "}" && !isInString) return at + 1;
   }
-  return text.length;
+  return 0;
 }
 
 /** Coerces numbers and booleans to strings, like Pulsar's WebSocket service. Returns undefined for non-scalars. */

@@ -2,7 +2,14 @@ import { fromBase64 } from "../base64/base64.ts";
 import { ProtocolError } from "../errors.ts";
 import { isRecord } from "../internal/type-guards.ts";
 import { formatSendResult, readSendResult, WEBSOCKET_ERRORS, type WebSocketErrorCode } from "./error-code.ts";
-import { type JsonObject, parseJsonObject, quoteNumbers, scalarText, textMap } from "./json-fields.ts";
+import {
+  type JsonObject,
+  parseJsonObject,
+  parseLeadingObject,
+  quoteNumbers,
+  scalarText,
+  textMap,
+} from "./json-fields.ts";
 import { parseTimestamp } from "./timestamp.ts";
 
 const STRING_FIELDS = ["payload", "context", "key", "eventTime", "encryptionParam", "compressionType"] as const;
@@ -85,7 +92,7 @@ export function formatPublish(publish: PublishJson): string {
 /** Parses a publish request like Pulsar's WebSocket service, which ignores unknown fields. */
 export function parsePublish(text: string): Publish | PublishRefusal | PublishFatal {
   // Pulsar treats `null` as an empty object.
-  const json = text.trim() === "null" ? {} : parseJsonObject(text);
+  const json = text.trim() === "null" ? {} : parseLeadingObject(text);
   if (json === undefined) return malformed("not a JSON object");
   const defect = findTypeError(json);
   if (defect !== undefined) return defect;
@@ -168,7 +175,7 @@ function withNumbersAsWritten(json: JsonObject, text: string): JsonObject {
   const { payload, context, key, properties } = json;
   let hasNumber = typeof payload === "number" || typeof context === "number" || typeof key === "number";
   if (isRecord(properties)) for (const name in properties) hasNumber ||= typeof properties[name] === "number";
-  return hasNumber && INEXACT_NUMBER.test(text) ? (parseJsonObject(quoteNumbers(text)) ?? json) : json;
+  return hasNumber && INEXACT_NUMBER.test(text) ? (parseLeadingObject(quoteNumbers(text)) ?? json) : json;
 }
 
 /** Returns an error for the first field with an invalid type. */

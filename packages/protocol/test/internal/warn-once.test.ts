@@ -30,13 +30,10 @@ test("limits the warnings of one code without hiding other codes", () => {
   expect(logger.warn).toHaveBeenCalledTimes(21);
 });
 
-test("writes to the console in a browser", () => {
+test("writes to the console in a browser", async () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  vi.stubGlobal("process", undefined);
-  try {
-    warnOnce(silentLogger, "PULSEWIRE_NO_SCHEMA", "in a browser");
-  } finally {
-    vi.unstubAllGlobals();
-  }
+  vi.resetModules().doMock("../../src/host/node.ts", () => import("../../src/host/browser.ts"));
+  const page = await import("../../src/internal/logger.ts");
+  page.warnOnce(page.silentLogger, "PULSEWIRE_NO_SCHEMA", "in a browser");
   expect(warn.mock.calls).toEqual([["[PULSEWIRE_NO_SCHEMA] PulsewireWarning: in a browser"]]);
 });

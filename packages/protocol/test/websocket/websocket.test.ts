@@ -294,7 +294,7 @@ it("has no Node dependencies", () => {
     const source = readFileSync(new URL(file, folder), "utf8");
     for (const [, from = ""] of source.matchAll(/ from "([^"]+)"/g)) {
       expect(from).toMatch(
-        /^(\.\/[\w-]+\.ts|\.\.\/(errors|internal\/type-guards|base64\/base64|message-id\/message-id|topic\/(full-name|naming|topic-name)|(limits|schema-info)\/[\w-]+)\.ts)$/,
+        /^(\.\/[\w-]+\.ts|\.\.\/(errors|internal\/(type-guards|unless-thrown)|base64\/base64|message-id\/message-id|topic\/(full-name|naming|topic-name)|(limits|schema-info)\/[\w-]+)\.ts)$/,
       );
     }
     expect(source).not.toMatch(/\b(Buffer|process|require)\b[.(]/);

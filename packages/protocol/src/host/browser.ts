@@ -1,0 +1,3 @@
+// Replaces node.ts in a browser bundle.
+export const NodeBuffer: undefined = undefined;
+export const nodeProcess: undefined = undefined;
