@@ -23,12 +23,11 @@ it("bundles the WebSocket client within its size budget and without Node modules
   expect(code).not.toMatch(/node:|require\(|RSA-OAEP|~standard/u);
 });
 
-it("adds at most 9.25 KiB for topic definitions", async () => {
+it("keeps a page with the client and topic definitions within 34.45 KiB", async () => {
   const definitions =
     'import { defineRequest, defineTopic } from "@pulsewire/protocol/topics"; globalThis.topics = [defineRequest, defineTopic];';
-  const without = await bundleForBrowsers(createOutsideFolder({ "main.js": program }));
   const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program + definitions }));
-  expect(gzipSync(code).length - gzipSync(without).length).toBeLessThan(9.25 * 1024);
+  expect(gzipSync(code).length / 1024).toBeLessThan(34.45);
   expect(code).not.toMatch(/node:|require\(/u);
 });
 

@@ -3,13 +3,13 @@ import {
   type DefinitionParts,
   isDefinition,
   partsOf,
-  planOf,
   unregisteredSchema,
   type WithNames,
   withoutDefinitions,
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
+import { planOf } from "./json/planner.ts";
 import { exposingValidator } from "./publishing/exposed-validator.ts";
 import type { Schema } from "./schema.ts";
 import { acceptingAnySchema } from "./untyped-topic.ts";

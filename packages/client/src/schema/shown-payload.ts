@@ -8,11 +8,11 @@ import {
   isContainer,
   isNonPersistent,
   parseJson,
-  planOf,
 } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
 import { hasValidator, isJsonSchema } from "./is-schema.ts";
 import { declaredPart } from "./json/declared-part.ts";
+import { planOf } from "./json/planner.ts";
 import { halvesOf } from "./key-value-schema.ts";
 import { exposedValidatorOf } from "./publishing/exposed-validator.ts";
 import { readsBack } from "./publishing/payload-of-output.ts";

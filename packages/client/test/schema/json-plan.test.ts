@@ -1,11 +1,12 @@
 // The plan and the shortcuts affect only speed, so a page, which has neither, must get the same results.
-import { formatJson, partsOf, planOf, type StandardValidator } from "@pulsewire/protocol/internal";
+import { formatJson, partsOf, type StandardValidator } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import fc from "fast-check";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
 import { Schema } from "../../src/index.ts";
 import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
+import { planOf } from "../../src/schema/json/planner.ts";
 import { type Generated, generatedSchemas, withFaults } from "./generated-zod.ts";
 
 interface Codec {

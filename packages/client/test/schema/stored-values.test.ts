@@ -305,6 +305,57 @@ describe("a null", () => {
   });
 });
 
+describe.each([
+  ["only validate()", ({ "~standard": { validate } }: z.ZodType) => ({ version: 1, vendor: "own", validate })],
+  ["Zod's JSON Schema", (validator: z.ZodType) => validator["~standard"]],
+])("a null under a wrapper with %s", (_, standardOf) => {
+  const wrapped = (validator: z.ZodType) => ({ "~standard": standardOf(validator) }) as StandardValidator;
+  const { coerce } = z;
+  const onPurpose = z
+    .int()
+    .nullable()
+    .transform((n) => n ?? 0)
+    .pipe(z.int());
+
+  it.each<[string, z.ZodType, object]>([
+    ["is left out of an optional field that rejects it", z.string().optional(), {}],
+    ["is left out of an optional number", coerce.number().optional(), {}],
+    ["is left out of an optional date", coerce.date().optional(), {}],
+    ["is left out of an optional string", coerce.string().optional(), {}],
+    ["is left out of an optional boolean", coerce.boolean().optional(), {}],
+    ["gets the default of a coerced field", coerce.number().default(5), { field: 5 }],
+    ["gets a default of 0", coerce.number().default(0), { field: 0 }],
+    ["gets a fallback", z.int().catch(0).optional(), { field: 0 }],
+    ["stays in a nullable field", coerce.number().nullable(), { field: null }],
+  ])("%s", (_, field, expected) => {
+    const validator = wrapped(z.object({ rows: z.array(z.object({ field, onPurpose })) }));
+    const [stored, value] = [
+      { field: null, onPurpose: null },
+      { ...expected, onPurpose: 0 },
+    ].map((row) => ({ rows: many(row) }));
+    expectRead(validator, stored, value);
+    if (!field.safeParse(null).success) return;
+    for (const codec of codecsOf(validator)) expect(codec.decode(codec.encode(stored))).toStrictEqual(value);
+  });
+
+  it.each<[string, z.ZodType, unknown]>([
+    ["a required number", z.object({ n: coerce.number() }), { n: null }],
+    ["a required date", z.object({ n: coerce.date() }), { n: null }],
+    ["a required string", z.object({ n: coerce.string() }), { n: null }],
+    ["an item", z.object({ n: z.array(coerce.number()) }), { n: [1, null] }],
+    [
+      "a field whose union has an emptier branch",
+      z.object({ n: coerce.number(), id: z.int() }).or(z.object({})),
+      { n: null, id: 1 },
+    ],
+  ])("is invalid in %s", (_, validator, stored) => {
+    for (const codec of codecsOf(wrapped(validator))) {
+      expect(() => codec.decode(bytes(stored))).toThrow(/^n(\.1)?: null is not allowed/);
+      expect(() => codec.encode(stored)).toThrow(/^n(\.1)?: null is not allowed/);
+    }
+  });
+});
+
 it("restores any number of dates for a validator that reports one issue at a time", () => {
   expectRead(v.config(v.array(v.date()), { abortEarly: true }), many(at, 100), many(at, 100));
 });

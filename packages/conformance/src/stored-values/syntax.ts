@@ -163,6 +163,9 @@ export const LIBRARIES: Readonly<Record<string, Library>> = {
   ),
   ArkType: library(arktype, { type }),
   "a wrapper of Zod": library(zod, { z }, hidden),
+  "a wrapper of Zod with its JSON Schema": library(zod, { z }, (validator) => ({
+    "~standard": validator["~standard"],
+  })),
   "a wrapper of Zod 3": library(zod, { z: zod3 }, hidden),
   "a wrapper of Valibot": library(valibot, { v }, hidden),
   "a wrapper of ArkType": library(arktype, { type }, hidden),

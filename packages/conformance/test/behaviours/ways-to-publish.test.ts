@@ -289,6 +289,15 @@ const INPUTS: readonly Input[] = [
     result: REFUSED,
   },
   {
+    title: "a field with an Avro default that is named like a field of another object",
+    format: {
+      ...order({ count: z.int(), box: z.object({ amount: z.int() }).optional() }),
+      avroDefinition: withCustomer({ name: "count", type: "long", default: 7 }),
+    },
+    value: { customer, amount: 2 },
+    result: REFUSED,
+  },
+  {
     title: "a missing nullable field whose Avro default is null",
     format: {
       ...order({ email: z.email().nullable() }),

@@ -52,6 +52,15 @@ const noted = z.object({
 });
 equal(parse(noted, `{"rows":{"${"k".repeat(90_000)}":[${dates}]}}`).note, null);
 
+// Each empty object would get a hundred nulls.
+const sparse = z.object(Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`f${at}`, z.string().nullable()])));
+throws(() => parse(z.array(sparse), JSON.stringify(Array(300_000).fill({}))), /memory limit/);
+
+// Many nulls under a validator whose structure is unknown.
+const { validate } = z.array(z.object({ n: z.coerce.number().optional() }))["~standard"];
+const unknown = { "~standard": { version: 1, vendor: "other", validate } };
+deepEqual(parse(unknown, JSON.stringify(Array(50_000).fill({ n: null }))).at(-1), {});
+
 const dated = `${FIELDS}${DATE},`;
 for (const [validator, json] of [
   [table, nested(1, 90_000, "", `{"sku":"A","count":1,${DATE}}`)],

@@ -28,20 +28,35 @@ export function checkContent(value: unknown): void {
   throw new TypeError(`JSON cannot store ${loss.join(".") || "the value"} (${kind}); ${remedy}`);
 }
 
+/** Most parts end at this test, which V8 inlines. */
+function isKept(part: unknown): boolean {
+  return typeof part === "number"
+    ? part - part === 0
+    : typeof part === "string" || typeof part === "boolean" || part === null;
+}
+
+/** Most objects end at this test, which saves looking for `toJSON`. */
+function isFlat(part: unknown): boolean {
+  if ((part as Part | undefined)?.constructor !== Object) return false;
+  for (const key in part as Part) if (!isKept((part as Part)[key])) return false;
+  return true;
+}
+
 /** @param name the argument of `toJSON` */
 function findLoss(value: unknown, name: string | number): Loss | undefined {
   let part = value as Part;
-  if (typeof part?.["toJSON"] === "function") {
+  if (isContainer(value) && typeof value["toJSON"] === "function") {
     // Formatting a date again would be slow.
     if (value instanceof Date && !Number.isNaN(value.getTime())) return undefined;
-    part = part["toJSON"](`${name}`);
+    part = value["toJSON"](`${name}`);
     // Moment, Day.js and Luxon mark an invalid date as Date does.
-    if (part === null && Number.isNaN(value?.valueOf?.())) return ["Invalid Date"];
+    if (part === null && Number.isNaN(value.valueOf?.())) return ["Invalid Date"];
   }
-  if (!isContainer(part)) return typeof part === "number" && !Number.isFinite(part) ? [part] : undefined;
+  if (!isContainer(part)) return typeof part === "number" && !isKept(part) ? [part] : undefined;
   if (Array.isArray(part)) {
     for (let index = 0; index < part.length; index++) {
       const item: unknown = part[index];
+      if (isKept(item) || isFlat(item)) continue;
       // An object omits these, but an array stores null.
       const loss = typeof item === "function" || typeof item === "symbol" ? [typeof item] : findLoss(item, index);
       if (loss) return [index, ...loss];
@@ -52,8 +67,7 @@ function findLoss(value: unknown, name: string | number): Loss | undefined {
   if (kind) return [kind];
   for (const key in part) {
     const field = part[key];
-    // Most fields end here, without a call.
-    if (typeof field === "string" || field === null || (typeof field === "number" && field - field === 0)) continue;
+    if (isKept(field)) continue;
     // Prisma's queries are plain objects.
     if (key === "then" && typeof field === "function") return ["Promise"];
     // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 removes this form of the check from a for-in loop

@@ -1,5 +1,5 @@
 // Encodes validated values as JSON. Every client shares this code.
-import type { Planner } from "./planner.ts";
+import type { Planner } from "./plan.ts";
 import type { Validation } from "./standard-schema.ts";
 import { validatedJson } from "./validated-json.ts";
 
@@ -25,8 +25,10 @@ export function validatingEncode(
   toBytes: (json: string) => Uint8Array,
   planOf?: Planner,
 ): ValidatingEncode {
+  let write: typeof validatedJson | undefined;
   const withOutput: ValidatingEncode["withOutput"] = (value) => {
-    const [json, output] = (planOf?.(validation.validator).write ?? validatedJson)(validation, value, parse);
+    write ??= planOf?.(validation.validator).write ?? validatedJson;
+    const [json, output] = write(validation, value, parse);
     return { payload: toBytes(json), output };
   };
   return Object.assign((value: unknown) => withOutput(value).payload, { withOutput });

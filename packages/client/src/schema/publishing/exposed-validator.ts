@@ -1,12 +1,17 @@
 import {
+  type FieldRules,
+  type Part,
+  type Path,
+  type Place,
+  PUBLISHER_JSON,
+  placeAt,
   placeOf,
-  placesWithin,
-  planOf,
   type Validation,
   validatingParser,
   type WhenMissing,
 } from "@pulsewire/protocol/internal";
 import type { JsonDefaults } from "../json/json-defaults.ts";
+import { planOf } from "../json/planner.ts";
 import type { Schema } from "../schema.ts";
 
 /** The validator of a JSON schema. */
@@ -34,23 +39,28 @@ export function exposingValidator<T>(
   toBytes: ExposedValidator["toBytes"] = (json) => Buffer.from(json),
   defaults?: JsonDefaults,
 ): Schema<T> {
-  let names: ReadonlySet<string> | undefined;
-  const rules: Parameters<typeof validatingParser>[3] = defaults && {
-    repair(value, issues) {
-      names ??= fieldNamesOf(validation.validator);
-      return defaults.repair(value, issues, names);
-    },
-    keptIn: (value) => defaults.keptIn(value),
+  const rules: FieldRules | undefined = defaults && {
+    repair: (value, issues) => defaults.repair(value, issues, (path) => fieldNamesAt(validation.validator, path)),
   };
   // Even with `bigints: false`, because a rounded integer must not be stored.
-  const readInput = validatingParser(validation, "unsafe", planOf, rules, true);
+  const readInput = validatingParser(validation, { source: PUBLISHER_JSON, integers: "unsafe", planOf, rules });
   (schema.decode as Decode)[VALIDATOR] = { validation, readInput, toBytes };
   return schema;
 }
 
-function fieldNamesOf(validator: object): ReadonlySet<string> {
-  const containers = [...placesWithin(new Map([[placeOf(validator), 0]]))].flatMap((place) => place.containers);
-  return new Set(containers.flatMap(({ parts }) => parts.map(({ key }) => key)));
+/** Returns the names of the fields that a validator declares for the object at a path, in any branch. */
+function fieldNamesAt(validator: object, path: Path): string[] {
+  let parts = partsOf(placeOf(validator));
+  for (const step of path) {
+    const places = parts.filter(({ key, isRest }) => isRest || key === `${step}`).map(placeAt);
+    parts = [...new Set(places)].flatMap(partsOf);
+  }
+  return parts.flatMap(({ key, isRest }) => (isRest ? [] : key));
+}
+
+/** An intersection has the parts of both its sides. */
+function partsOf({ containers }: Place): Part[] {
+  return containers.flatMap(({ isArray, all }) => (isArray === undefined ? all.map(placeAt).flatMap(partsOf) : all));
 }
 
 export function exposedValidatorOf(schema: Schema<unknown>): ExposedValidator | undefined {

@@ -1,4 +1,5 @@
-import { formatJson, formatValue, MAX_UNPROVEN_LENGTH, type Plan, unlessThrown } from "@pulsewire/protocol/internal";
+import { formatJson, formatValue, unlessThrown } from "@pulsewire/protocol/internal";
+import { MAX_UNPROVEN_LENGTH, type ValidatorPlan } from "../json/planner.ts";
 import type { Schema } from "../schema.ts";
 
 /**
@@ -10,7 +11,7 @@ import type { Schema } from "../schema.ts";
 export function payloadOfOutput(
   output: unknown,
   source: string,
-  plan: Plan,
+  plan: ValidatorPlan,
   schema: Pick<Schema<unknown>, "decode">,
 ): Uint8Array | undefined {
   const json = unlessThrown(() => formatValue(output));
@@ -20,7 +21,12 @@ export function payloadOfOutput(
 }
 
 /** Whether a schema certainly reads its validator's output back from the JSON of that output. */
-export function readsBack(output: unknown, json: string, plan: Plan, schema: Pick<Schema<unknown>, "decode">): boolean {
+export function readsBack(
+  output: unknown,
+  json: string,
+  plan: ValidatorPlan,
+  schema: Pick<Schema<unknown>, "decode">,
+): boolean {
   // Without an input, the plan checks every field that has a default. Zod does not validate defaults.
   if (plan.survives?.(output, undefined)) return true;
   return unlessThrown(() => formatJson(schema.decode(Buffer.from(json)))) === json;

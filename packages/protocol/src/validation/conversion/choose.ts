@@ -64,7 +64,7 @@ export function choose(
 }
 
 /** Counts the parts of a value that an output has dropped or replaced. */
-function lossOf(stored: unknown, output: unknown, replaced: number): number {
+export function lossOf(stored: unknown, output: unknown, replaced: number): number {
   if (stored === null || stored === undefined) return looksCoerced(output) ? REPLACED : 0;
   let loss = output === undefined ? 1 : 0;
   if (isContainer(stored)) for (const key in stored) loss += lossOf(stored[key], Object(output)[key], replaced);

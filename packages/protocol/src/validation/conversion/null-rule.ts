@@ -2,10 +2,15 @@
 import { isPromise } from "../../internal/is-promise.ts";
 import { formatJson } from "../../internal/json.ts";
 import { type SharedLimit, TooCostlyError, validateWithinLimit } from "../cost/validation-limit.ts";
+import type { ValidationResult } from "../standard-schema.ts";
 import type { NullRule, Place } from "./structure.ts";
 
 /** Stands for a value that has null where only a coercion would accept it. It holds the path of that null. */
 export class CoercedNull extends Array<string | number> {}
+
+export function refusalOf(path: CoercedNull): ValidationResult {
+  return { issues: [{ message: "null is not allowed, because it would be coerced", path }] };
+}
 
 /** A place with a function is asked once, on its first null. */
 export function nullRuleOf(place: Place): NullRule {
@@ -23,18 +28,25 @@ function askAboutNull(place: Place): NullRule {
   if (!ofNull) return "rejected";
   if (ofNull === "[null]") return "kept";
   let isConverted = false;
-  // Converts as null does. So only a coercion gives it null's output, and a test such as `value ?? 0` does not.
-  const ofProbe = outputFor(place, {
-    [Symbol.toPrimitive]() {
-      isConverted = true;
-      return null;
-    },
-  });
+  const ofProbe = outputFor(
+    place,
+    nullProbe(() => (isConverted = true)),
+  );
   const isCoerced =
     ofNull === "[false]"
       ? ofProbe === "[true]" && outputFor(place, 0) === ofNull
       : isConverted && ofProbe === ofNull && outputFor(place) !== ofNull;
   return isCoerced ? "coerced" : "kept";
+}
+
+/** Converts as null does. So only a coercion gives it null's output, and a test such as `value ?? 0` does not. */
+export function nullProbe(onConvert: () => unknown): object {
+  return {
+    [Symbol.toPrimitive]() {
+      onConvert();
+      return null;
+    },
+  };
 }
 
 /** Returns the JSON of a list with the place's output, or undefined if it does not accept the value. */

@@ -30,7 +30,7 @@ export function placeOf(given: unknown): Place {
     if (isArkType(schema)) addArkType(place, schema);
     else if (isSchema(schema)) addZodOrValibot(place, schema);
     else {
-      addZodOrValibot(place, Object(unwrapValibot(schema)));
+      addZodOrValibot(place, unwrapValibot(schema));
       // The hook shows only the first step of a pipe.
       place.isOpaque ||= types.has("any");
     }
@@ -72,10 +72,15 @@ export function partsIn({ containers }: Place): Place[] {
   return containers.flatMap(({ all }) => all.map(placeAt));
 }
 
+/** Whether nothing is known about the fields that a place accepts, as for another library. */
+export function isUnknown({ isOpaque, containers }: Place): unknown {
+  return isOpaque && !containers[0];
+}
+
 /** Whether a validator may reject values that its structure does not show, such as by a check of an untyped field. */
 export function hasUnknownParts(validator: object): boolean {
   const root = placeOf(validator);
-  const isUnknown = ({ isOpaque, types }: Place): unknown => isOpaque || types.has("any");
-  root.hasUnknownParts ??= [...placesWithin(new Map([[root, 0]]))].some(isUnknown);
+  const isUntyped = ({ isOpaque, types }: Place): unknown => isOpaque || types.has("any");
+  root.hasUnknownParts ??= [...placesWithin(new Map([[root, 0]]))].some(isUntyped);
   return root.hasUnknownParts;
 }

@@ -1,10 +1,9 @@
 // Visits only the parts of a value that can need work, and restores its plain dates and bigints. It leaves every other
 // case to convert(), so it affects only speed, and a browser bundle omits it.
-import { mayHaveLong } from "../../internal/json.ts";
 import { type Fields, isContainer } from "../fields.ts";
 import { definitionOf } from "../schema-nodes.ts";
 import { INPUT, type Source, STORED } from "./convert.ts";
-import { mayLack, placeAt, placeOf, placesWithin } from "./places.ts";
+import { isUnknown, mayLack, placeAt, placeOf, placesWithin } from "./places.ts";
 import { isArkType } from "./read-arktype.ts";
 import { otherForm } from "./scalars.ts";
 import { keysOf, mayAccept } from "./shapes.ts";
@@ -26,7 +25,7 @@ const UNDONE = Symbol();
 type Visit = (value: unknown, isHidden: boolean) => unknown;
 
 /** Returns whether a value is now fully converted. It changes only the JSON of a message or a publisher. */
-export type QuickWalk = (value: unknown, source: Source, json?: string) => boolean;
+export type QuickWalk = (value: unknown, source: Source, json?: string, hasLong?: boolean) => boolean;
 
 export function quickWalkOf(validator: object): QuickWalk {
   const root = placeOf(validator);
@@ -34,13 +33,14 @@ export function quickWalkOf(validator: object): QuickWalk {
   const all = needs.get(root) ?? -1;
   const isArk = isArkType(validator);
   const visits: Visit[][] = [[], []];
-  return (value, source, json) => {
+  return (value, source, json, hasLong = true) => {
     const isJson = source >= INPUT;
     const nulls = source === STORED ? COERCED_NULLS | OPTIONAL_NULLS : COERCED_NULLS;
     let work = source === STORED ? SCALARS | MISSING_NULLS : SCALARS;
     if (all & nulls && (json?.includes("null") ?? true)) work |= nulls;
-    if (all & LONGS && isJson && (json === undefined || mayHaveLong(json))) work |= LONGS;
+    if (all & LONGS && isJson && hasLong) work |= LONGS;
     if (!(all & work)) return true;
+    if (work & COERCED_NULLS && isUnknown(root)) return false;
     const known = visits[Number(isJson)] as Visit[];
     known[work] ??= compile(root, needs, work, isJson);
     return (known[work] as Visit)(value, isArk || !isJson) === value;
@@ -134,8 +134,13 @@ function compile(root: Place, needs: Map<Place, number>, work: number, isInPlace
     const isDoneIn = (value: Fields, step: Step, isHidden: boolean): boolean => {
       if (isArray === undefined) return step.visit?.(value, isHidden) !== UNDONE;
       if (!isArray) return keysOf(container, step.part, value).every((key) => isDoneAt(value, key, step, isHidden));
-      for (let at = parts.length; at < Number(value["length"]); at++)
-        if (!isDoneAt(value, at, step, isHidden)) return false;
+      // This loop has its own property access, which then sees only arrays.
+      const items = value as unknown as unknown[];
+      for (let at = parts.length; step.visit && at < items.length; at++) {
+        const item = step.visit(items[at], isHidden);
+        if (item === UNDONE) return false;
+        if (item !== items[at]) items[at] = item;
+      }
       return true;
     };
     return (value, isHidden) => {
@@ -153,11 +158,16 @@ function compile(root: Place, needs: Map<Place, number>, work: number, isInPlace
   return visitOf(root);
 }
 
-/** Returns a type of which a place accepts every value, so that it need not be asked. */
+/**
+ * Returns a type of which a place accepts every value, so that it need not be asked. A transform is no check, because it
+ * must handle every value of its input type.
+ */
 function plainTypeOf({ schemas, types, isOpaque }: Place): string | undefined {
   const isChecked = (schema: Fields): unknown => {
     const { checks, check, pipe, effect, kind } = Object(definitionOf(schema));
-    return checks?.length || check || pipe || effect || /^(?:intersection|morph)$/.test(kind);
+    const hasCheck =
+      Array.isArray(pipe) && pipe.some((step: Fields) => step["kind"] !== "schema" && step["type"] !== "transform");
+    return checks?.length || check || hasCheck || effect?.refinement || kind === "intersection";
   };
   if (isOpaque || [...schemas].some(isChecked)) return undefined;
   return types.has("number") && types.has("bigint") ? "number" : types.has("string") ? "string" : undefined;

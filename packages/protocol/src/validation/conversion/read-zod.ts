@@ -75,8 +75,9 @@ export function addZodOrValibot(place: Place, schema: Fields): void {
 }
 
 /** `toStandardJsonSchema()` hides its schema, but passes it to a hook. The root is the last schema that the hook gets. */
-export function unwrapValibot(validator: unknown): Fields | undefined {
-  let root: Fields | undefined;
+export function unwrapValibot(validator: unknown): Fields {
+  // Another library ignores the hook.
+  let root: Fields = { type: "custom" };
   let count = 0;
   const overrideSchema = ({ valibotSchema }: { valibotSchema: Fields }): void => {
     root = valibotSchema;

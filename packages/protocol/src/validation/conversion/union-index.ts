@@ -41,25 +41,29 @@ function literalsOf(part: Part): unknown[] {
 /** Finds the only branch whose required fields a value has, unless the value also has a field of another branch. */
 function byKeys(branches: readonly Container[]): BranchOf {
   const keysOf = (parts: readonly Part[]): string[] => parts.map(({ key }) => key);
+  const requiredOf = ({ parts }: Container): string[] => keysOf(parts.filter((part) => !mayFit(part, undefined)));
   const allKeys = [...new Set(branches.flatMap(({ parts }) => keysOf(parts)))];
-  const tests = branches.map((branch) => ({
-    branch,
-    required: keysOf(branch.parts.filter((part) => !mayFit(part, undefined))),
-    foreign: allKeys.filter((key) => !branch.parts.some((part) => part.key === key)),
-  }));
+  const tests = branches.map((branch) => {
+    const foreign = allKeys.filter((key) => !keysOf(branch.parts).includes(key));
+    // Another branch cannot match as well if it requires a foreign field.
+    const rivals = branches
+      .filter((other) => other !== branch)
+      .map(requiredOf)
+      .filter((keys) => !keys.some((key) => foreign.includes(key)));
+    return { branch, required: requiredOf(branch), foreign, rivals };
+  });
   return (value) => {
-    let found: Container | undefined;
-    for (const { branch, required, foreign } of tests) {
-      if (countIn(value, required) < required.length) continue;
-      if (found || countIn(value, foreign) > 0) return undefined;
-      found = branch;
+    for (const { branch, required, foreign, rivals } of tests) {
+      if (!hasAll(value, required)) continue;
+      for (const key of foreign) if (value[key] !== undefined) return undefined;
+      for (const keys of rivals) if (hasAll(value, keys)) return undefined;
+      return branch;
     }
-    return found;
+    return undefined;
   };
 }
 
-function countIn(value: Fields, keys: readonly string[]): number {
-  let count = 0;
-  for (const key of keys) if (value[key] !== undefined) count++;
-  return count;
+function hasAll(value: Fields, keys: readonly string[]): boolean {
+  for (const key of keys) if (value[key] === undefined) return false;
+  return true;
 }

@@ -1,9 +1,13 @@
 // Tells from the definitions that Zod 4 exposes to libraries whether a consumer reads an output back unchanged from
 // JSON, so that a send needs only one validation. Zod's JSON Schema would not do, because it hides transforms.
-import { formatJson } from "../internal/json.ts";
-import { unlessThrown } from "../internal/unless-thrown.ts";
-import { type Fields, isContainer } from "./fields.ts";
-import { type StandardValidator, validate } from "./standard-schema.ts";
+import {
+  type Fields,
+  formatJson,
+  isContainer,
+  type StandardValidator,
+  unlessThrown,
+  validate,
+} from "@pulsewire/protocol/internal";
 
 interface ZodSchema extends StandardValidator {
   readonly _zod: {

@@ -1,41 +1,38 @@
-// The shortcuts that Node takes for a validator.
-import { formatJson } from "../internal/json.ts";
-import { unlessThrown } from "../internal/unless-thrown.ts";
-import { VALUE } from "./conversion/convert.ts";
-import { type QuickWalk, quickWalkOf } from "./conversion/quick-walk.ts";
-import { smallLengthOf } from "./cost/validation-limit.ts";
-import { isContainer } from "./fields.ts";
-import type { StandardValidator } from "./standard-schema.ts";
-import { toJson, validatedJson } from "./validated-json.ts";
+// The shortcuts that the client takes for a validator.
+import {
+  formatJson,
+  isContainer,
+  OWN_VALUE,
+  type Plan,
+  quickWalkOf,
+  type StandardValidator,
+  smallLengthOf,
+  toJson,
+  unlessThrown,
+  validatedJson,
+} from "@pulsewire/protocol/internal";
 import { type Survives, survivalOf } from "./zod-plan.ts";
 
-export interface Plan {
+export interface ValidatorPlan extends Plan {
   /** Undefined unless the validator is pure. */
   readonly survives: Survives | undefined;
-  /** JSON up to this length needs no validation limit. */
-  readonly smallLength: number;
-  readonly quickWalk: QuickWalk;
-  readonly write: typeof validatedJson;
 }
-
-/** Returns a validator's plan, which affects only speed. It is passed in, so that browser bundles can omit it. */
-export type Planner = (validator: StandardValidator) => Plan;
 
 /** The longest JSON that a plan alone can prove readable. Only reading back shows that longer JSON is within a limit. */
 export const MAX_UNPROVEN_LENGTH = 1_000_000;
 
-const plans = new WeakMap<StandardValidator, Plan>();
+const plans = new WeakMap<StandardValidator, ValidatorPlan>();
 
 /** Call it no earlier than the first message, because a getter in the schema may refer to a later declaration. */
-export function planOf(validator: StandardValidator): Plan {
+export function planOf(validator: StandardValidator): ValidatorPlan {
   const known = plans.get(validator);
   if (known) return known;
-  const plan: Plan = {
+  const plan: ValidatorPlan = {
     survives: survivalOf(validator),
     smallLength: smallLengthOf(validator),
     quickWalk: quickWalkOf(validator),
     write(validation, value, read) {
-      const isConverted = plan.quickWalk(value, VALUE);
+      const isConverted = plan.quickWalk(value, OWN_VALUE);
       let result = plan.survives && toJson(validation, value, isConverted);
       if (result && result[0].length <= MAX_UNPROVEN_LENGTH && plan.survives?.(result[1], result[2])) return result;
       const input = unlessThrown(() => formatJson(value));
