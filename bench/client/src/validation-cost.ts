@@ -11,39 +11,67 @@ import { z } from "zod";
 import { publishResults, ratiosOf, withSpread } from "./results.ts";
 
 const { values: flags } = parseArgs({
-  options: { rounds: { type: "string", default: "15" }, baseline: { type: "string" }, write: { type: "boolean" } },
+  options: { rounds: { type: "string", default: "41" }, baseline: { type: "string" }, write: { type: "boolean" } },
 });
 const WARM_UP_ROUNDS = 3;
-const ROUND_MS = 40;
+const ROUND_MS = 15;
 
-const zodThread: z.ZodType = z.object({
-  author: z.string(),
-  text: z.string(),
-  get replies() {
-    return z.array(zodThread);
-  },
-});
-const valibotThread: v.GenericSchema = v.object({
-  author: v.string(),
-  text: v.string(),
-  replies: v.array(v.lazy(() => valibotThread)),
-});
+type Kind = "table" | "thread" | "payment" | "dated";
 
-const LIBRARIES: Record<string, Record<"table" | "thread", StandardValidator>> = {
-  Zod: {
-    table: z.object({ rows: z.array(z.object({ sku: z.string(), cents: z.int(), note: z.string().nullable() })) }),
-    thread: zodThread,
+/** Each side gets its own validators, because two builds that wrap the same schemas slow each other down. */
+const LIBRARIES: Record<string, () => Record<Kind, StandardValidator>> = {
+  Zod() {
+    const thread: z.ZodType = z.object({
+      author: z.string(),
+      text: z.string(),
+      get replies() {
+        return z.array(thread);
+      },
+    });
+    const note = z.string().nullable();
+    return {
+      table: z.object({ rows: z.array(z.object({ sku: z.string(), cents: z.int(), note })) }),
+      thread,
+      payment: z.object({
+        id: z.string(),
+        by: z.union([z.object({ card: z.string(), note }), z.object({ iban: z.string(), note })]),
+      }),
+      dated: z.object({ id: z.string(), at: z.preprocess(toDate, z.date()) }),
+    };
   },
-  Valibot: {
-    table: v.object({ rows: v.array(v.object({ sku: v.string(), cents: v.number(), note: v.nullable(v.string()) })) }),
-    thread: valibotThread,
+  Valibot() {
+    const thread: v.GenericSchema = v.object({
+      author: v.string(),
+      text: v.string(),
+      replies: v.array(v.lazy(() => thread)),
+    });
+    const note = v.nullable(v.string());
+    return {
+      table: v.object({ rows: v.array(v.object({ sku: v.string(), cents: v.number(), note })) }),
+      thread,
+      payment: v.object({
+        id: v.string(),
+        by: v.union([v.object({ card: v.string(), note }), v.object({ iban: v.string(), note })]),
+      }),
+      dated: v.object({ id: v.string(), at: v.pipe(v.unknown(), v.transform(toDate), v.date()) }),
+    };
   },
-  ArkType: scope({
-    row: { sku: "string", cents: "number.integer", note: "string | null" },
-    table: { rows: "row[]" },
-    thread: { author: "string", text: "string", replies: "thread[]" },
-  }).export(),
+  ArkType: () =>
+    scope({
+      row: { sku: "string", cents: "number.integer", note: "string | null" },
+      table: { rows: "row[]" },
+      thread: { author: "string", text: "string", replies: "thread[]" },
+      payment: {
+        id: "string",
+        by: [{ card: "string", note: "string | null" }, "|", { iban: "string", note: "string | null" }],
+      },
+      dated: { id: "string", at: ["string | Date", "=>", toDate] },
+    }).export(),
 };
+
+function toDate(time: unknown): Date {
+  return new Date(time as string);
+}
 
 function table(length: number): string {
   const row = (index: number): object => ({ sku: `A-${index}`, cents: index * 7, note: index % 3 ? "boxed" : null });
@@ -56,7 +84,14 @@ function thread(depth: number): object {
 }
 
 const comments = JSON.stringify(thread(9));
-const VALUES: readonly (readonly [name: string, kind: "table" | "thread", json: string, isValid: boolean])[] = [
+const VALUES: readonly (readonly [name: string, kind: Kind, json: string, isValid: boolean])[] = [
+  [
+    "a union without a discriminator",
+    "payment",
+    '{"id":"A-17","by":{"iban":"DE02120300000000202051","note":"rent"}}',
+    true,
+  ],
+  ["a date that a function converts", "dated", '{"id":"A-17","at":"2030-01-31T12:00:00.000Z"}', true],
   ["5 valid rows", "table", table(5), true],
   ["5,000 valid rows", "table", table(5000), true],
   ["512 valid comments", "thread", comments, true],
@@ -99,9 +134,9 @@ const earlier: typeof Schema | undefined =
 const rows = [`| Value | ${Object.keys(LIBRARIES).join(" | ")} |`, "| --- | ---: | ---: | ---: |"];
 for (const [name, kind, json, isValid] of VALUES) {
   const data = Buffer.from(json);
-  const ratios = Object.values(LIBRARIES).map(({ [kind]: validator }) => {
-    const ours = withSchema(Schema, validator);
-    const other = earlier ? withSchema(earlier, validator) : alone(validator);
+  const ratios = Object.values(LIBRARIES).map((create) => {
+    const ours = withSchema(Schema, create()[kind]);
+    const other = earlier ? withSchema(earlier, create()[kind]) : alone(create()[kind]);
     for (const check of [ours, other]) strictEqual(check(data), isValid);
     const length = WARM_UP_ROUNDS + Number(flags.rounds);
     const rounds = Array.from({ length }, () => ({
