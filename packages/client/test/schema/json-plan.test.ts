@@ -1,9 +1,11 @@
 // The plan and the shortcuts affect only speed, so a page, which has neither, must get the same results.
 import { formatJson, partsOf, type StandardValidator } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
+import { type } from "arktype";
 import fc from "fast-check";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
+import { z as z3 } from "zod/v3";
 import { Schema } from "../../src/index.ts";
 import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
 import { planOf } from "../../src/schema/json/planner.ts";
@@ -49,6 +51,19 @@ function compare({ schema, values }: Generated, seed: number): void {
 describe("a validator with a known structure", () => {
   it("gives the same results and errors in Node as in a page", () => {
     fc.assert(fc.property(generatedSchemas, fc.integer(), compare), { seed, numRuns: 300, endOnFailure: true });
+  });
+
+  const reject = (_: string, context: { addIssue(issue: { code: "custom" }): void }) =>
+    context.addIssue({ code: "custom" });
+
+  it.each<[string, StandardValidator]>([
+    ["Zod", z.object({ at: z.string().transform(reject).or(z.date()) })],
+    ["Zod 3", z3.object({ at: z3.string().transform(reject).or(z3.date()) })],
+    ["ArkType", type({ at: "string.json.parse | Date" })],
+  ])("restores a date whose string a transform of %s rejects", (_, validator) => {
+    const value = { at: new Date(0) };
+    for (const create of Object.values(CODECS))
+      expect(create(validator).decode(Buffer.from(formatJson(value)))).toStrictEqual(value);
   });
 
   it.each(Object.entries(CODECS))("runs once for each send and receive, with %s", (_, create) => {

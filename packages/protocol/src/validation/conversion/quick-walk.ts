@@ -159,15 +159,27 @@ function compile(root: Place, needs: Map<Place, number>, work: number, isInPlace
 }
 
 /**
- * Returns a type of which a place accepts every value, so that it need not be asked. A transform is no check, because it
- * must handle every value of its input type.
+ * Returns a type of which a place accepts every value, so that it need not be asked. A transform is a check only if it
+ * takes a context, through which it can reject a value.
  */
 function plainTypeOf({ schemas, types, isOpaque }: Place): string | undefined {
   const isChecked = (schema: Fields): unknown => {
-    const { checks, check, pipe, effect, kind } = Object(definitionOf(schema));
+    const { checks, check, pipe, effect, kind, type, morphs = [] } = Object(definitionOf(schema));
+    const transforms = [
+      effect?.transform,
+      type === "pipe" && Object(schema)._zod?.def.out._zod.def.transform,
+      ...morphs,
+    ];
     const hasCheck =
       Array.isArray(pipe) && pipe.some((step: Fields) => step["kind"] !== "schema" && step["type"] !== "transform");
-    return checks?.length || check || hasCheck || effect?.refinement || kind === "intersection";
+    return (
+      checks?.length ||
+      check ||
+      hasCheck ||
+      effect?.refinement ||
+      kind === "intersection" ||
+      transforms.some((each) => each?.length > 1)
+    );
   };
   if (isOpaque || [...schemas].some(isChecked)) return undefined;
   return types.has("number") && types.has("bigint") ? "number" : types.has("string") ? "string" : undefined;
