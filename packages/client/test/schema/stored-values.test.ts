@@ -342,7 +342,10 @@ describe.each([
     ["a required number", z.object({ n: coerce.number() }), { n: null }],
     ["a required date", z.object({ n: coerce.date() }), { n: null }],
     ["a required string", z.object({ n: coerce.string() }), { n: null }],
+    ["a nested field", z.object({ n: z.array(z.object({ a: coerce.number() })) }), { n: [{ a: 1 }, { a: null }] }],
     ["an item", z.object({ n: z.array(coerce.number()) }), { n: [1, null] }],
+    ["an optional item", z.object({ n: z.array(coerce.number().optional()) }), { n: [1, null] }],
+    ["a boolean item", z.object({ n: z.array(coerce.boolean()) }), { n: [true, null] }],
     [
       "a field whose union has an emptier branch",
       z.object({ n: coerce.number(), id: z.int() }).or(z.object({})),
@@ -350,10 +353,68 @@ describe.each([
     ],
   ])("is invalid in %s", (_, validator, stored) => {
     for (const codec of codecsOf(wrapped(validator))) {
-      expect(() => codec.decode(bytes(stored))).toThrow(/^n(\.1)?: null is not allowed/);
-      expect(() => codec.encode(stored)).toThrow(/^n(\.1)?: null is not allowed/);
+      expect(() => codec.decode(bytes(stored))).toThrow(/^n(\.1(\.a)?)?: null is not allowed/);
+      expect(() => codec.encode(stored)).toThrow(/^n(\.1(\.a)?)?: null is not allowed/);
     }
   });
+
+  const n = coerce.number().optional();
+  const toCents = (order: { amount: number }) => Object.assign(order, { amount: order.amount * 100 });
+
+  it.each<[string, z.ZodType, object, object]>([
+    ["in a plain union", z.object({ onPurpose, n }).or(z.string()), { onPurpose: null }, { onPurpose: 0 }],
+    [
+      "beside a test for null",
+      z.object({ isSet: z.unknown().transform((field) => field !== null), n }),
+      { isSet: null },
+      { isSet: false },
+    ],
+    [
+      "behind a function that changes its argument",
+      z.preprocess(toCents, z.object({ amount: z.int(), n })),
+      { amount: 5 },
+      { amount: 500 },
+    ],
+  ])("is left out %s", (_, validator, stored, expected) => {
+    for (const codec of codecsOf(wrapped(validator)))
+      expect(codec.decode(bytes({ ...stored, n: null }))).toStrictEqual(expected);
+  });
+
+  class Order {
+    readonly #id = 7;
+    readonly n = null;
+    readonly count = null;
+    get id(): number {
+      return this.#id;
+    }
+  }
+
+  it.each<[string, () => object]>([
+    ["a class instance", () => new Order()],
+    ["a frozen class instance", () => Object.freeze(new Order())],
+    ["an object without a prototype", () => Object.assign(Object.create(null), new Order(), { id: 7 })],
+  ])("is left out of a send of %s, which does not change", (_, create) => {
+    const count = z.unknown().transform((field) => field ?? 0);
+    for (const codec of codecsOf(wrapped(z.object({ id: z.int(), n, count })))) {
+      const value = create();
+      expect(codec.decode(codec.encode(value))).toStrictEqual({ id: 7, count: 0 });
+      expect({ ...value }).toStrictEqual({ ...create() });
+    }
+  });
+
+  it("is sent beside a cycle that the validator strips", () => {
+    const value: Record<string, unknown> = { onPurpose: null };
+    value["self"] = value;
+    for (const codec of codecsOf(wrapped(z.object({ onPurpose }))))
+      expect(codec.decode(codec.encode(value))).toStrictEqual({ onPurpose: 0 });
+  });
+});
+
+it("finds a coerced null if an unknown validator reports one issue at a time", () => {
+  const onPurpose = v.pipe(v.nullable(v.number()), v.transform(Number));
+  const fields = v.object({ a: onPurpose, b: onPurpose, n: v.optional(v.pipe(v.unknown(), v.transform(Number))) });
+  const validator = { "~standard": v.config(fields, { abortEarly: true })["~standard"] };
+  expectRead(validator, { a: null, b: null, n: null }, { a: 0, b: 0 });
 });
 
 it("restores any number of dates for a validator that reports one issue at a time", () => {

@@ -1,63 +1,98 @@
-// Finds the nulls that a validator has coerced, if its structure is unknown.
+// Finds the nulls that a validator has coerced, if its structure is unknown. A suspect is a null whose output looks coerced.
 import { unlessThrown } from "../../internal/unless-thrown.ts";
-import { deepCopy, type Fields, isContainer, valueAt } from "../fields.ts";
+import { isContainer, type Path, valueAt } from "../fields.ts";
 import { pathOf } from "../issues.ts";
 import type { ValidationResult } from "../standard-schema.ts";
 import { lossOf } from "./choose.ts";
 import { CoercedNull, looksCoerced, nullProbe, refusalOf } from "./null-rule.ts";
 
-type Field = readonly [parent: Fields, key: string];
+/** Limits the runs for a validator that reports one issue at a time. */
+const MAX_ROUNDS = 8;
 
-/** Returns the result for a valid value without its coerced nulls. It is a refusal if one of them is required. */
+/**
+ * Returns the result for a valid value without its coerced nulls. It is a refusal if one of them is required.
+ *
+ * @param load returns the value anew, because a validator may change its argument
+ */
 export function withoutCoercedNulls(
   value: unknown,
   accepted: { readonly value: unknown },
   check: (value: unknown) => ValidationResult,
+  load: () => unknown,
 ): ValidationResult {
-  const isSuspect = (field: unknown, output: unknown): boolean => field === null && looksCoerced(output);
-  if (!fieldsWhere(isSuspect, value, accepted.value)[0]) return accepted;
-  const copy = deepCopy(value);
-  const probes = new Map<unknown, Field>();
+  if (replaceSuspects(value, accepted.value, () => 0) === value) return accepted;
+  /** The value to try for each suspect. Null clears it. */
+  const standIns: unknown[] = [];
   const converted = new Set<unknown>();
-  const set = (field: Field | undefined, to: unknown): unknown => field && Reflect.set(...field, to);
-  for (const field of fieldsWhere(isSuspect, copy, accepted.value)) {
-    const probe: object = nullProbe(() => converted.add(probe));
-    probes.set(probe, field);
-    set(field, probe);
-  }
-  const run = () => Object(unlessThrown(() => check(deepCopy(copy))));
-  // A field that rejects its probe handles null on purpose.
-  for (const issue of run().issues ?? []) set(probes.get(valueAt(copy, pathOf(issue))), null);
-  const isCoerced = (field: unknown, output: unknown): boolean =>
-    converted.has(field) ? looksCoerced(output) : probes.has(field) && output === true;
-  const coerced = fieldsWhere(isCoerced, copy, run().value);
-  if (!coerced[0]) return accepted;
+  let input: unknown;
+  let result = Object();
+  let refused: Path | undefined;
+  const update = (next: (standIn: unknown, output: unknown, path: Path) => unknown): void => {
+    let at = 0;
+    input = replaceSuspects(load(), accepted.value, (path) => {
+      if (standIns[at] !== null) standIns[at] = next(standIns[at], valueAt(result.value, path), path);
+      return standIns[at++];
+    });
+  };
+  const run = (): unknown => {
+    result = unlessThrown(() => check(input)) ?? { issues: [] };
+    return result.issues;
+  };
 
-  for (const field of probes.values()) set(field, null);
-  for (const [parent, key] of coerced) delete parent[key];
-  const { value: output, issues } = run();
-  // A required field may coerce undefined too.
-  const [required] = fieldsWhere((field, each) => field === null && isGarbled(each), value, output);
+  update(() => {
+    const probe: object = nullProbe(() => converted.add(probe));
+    return probe;
+  });
+  for (let round = 0; run() && round < MAX_ROUNDS; round++) {
+    // A field that rejects its probe handles null on purpose. A union or an exception does not name that field.
+    const rejected = new Set(Array.from(result.issues, (issue) => valueAt(input, pathOf(Object(issue)))));
+    const isNamed = standIns.some((probe) => probe && rejected.has(probe));
+    update((probe) => ((isNamed ? !rejected.has(probe) : converted.has(probe)) ? probe : null));
+  }
+  // Boolean() converts no probe. Unlike a test for null, it is false for 0.
+  update((probe, output) => (converted.has(probe) && looksCoerced(output) ? probe : output === true ? 0 : null));
+  if (standIns.includes(0)) run();
+  update((probe, output) => (probe || output === false ? undefined : null));
+  if (!standIns.includes(undefined)) return accepted;
+
+  const issues = run();
   // Without the nulls, a union may choose a branch that drops other fields.
-  if (!issues && !required && lossOf(copy, output, 0) <= lossOf(copy, accepted.value, 0)) return { value: output };
-  return refusalOf(CoercedNull.from(issues ? pathOf(issues[0]) : [(required ?? coerced[0])[1]]));
+  const isLossy = issues || lossOf(input, result.value, 0) > lossOf(input, accepted.value, 0);
+  // An item cannot be missing, and a required field may coerce undefined too.
+  update((_, output, path) => {
+    if (isLossy || typeof path.at(-1) === "number" || isGarbled(output)) refused ??= [...path];
+  });
+  return refused ? refusalOf(CoercedNull.from(result.issues?.[0] ? pathOf(result.issues[0]) : refused)) : result;
 }
 
 function isGarbled(output: unknown): boolean {
   return output === "undefined" || Number.isNaN(output instanceof Date ? +output : output);
 }
 
-/** Returns the fields and items of a value that pass a test, together with their output. */
-function fieldsWhere(
-  test: (field: unknown, output: unknown) => boolean,
+/** Copies the parts of a value that have a suspect, and replaces those. Undefined leaves one out. */
+function replaceSuspects(
   value: unknown,
   output: unknown,
-  found: Field[] = [],
-): Field[] {
-  if (!isContainer(value) || !isContainer(output) || value === output) return found;
-  for (const key in value) {
-    if (test(value[key], output[key])) found.push([value, key]);
-    else fieldsWhere(test, value[key], output[key], found);
+  to: (path: Path) => unknown,
+  path: Path[number][] = [],
+): unknown {
+  if (!isContainer(value) || !isContainer(output) || value === output) return value;
+  const isArray = Array.isArray(value);
+  let copy = value;
+  for (const key in output) {
+    const stored = value[key];
+    if (stored === null ? !looksCoerced(output[key]) : !isContainer(stored)) continue;
+    path.push(isArray ? +key : key);
+    const field = stored === null ? to(path) : replaceSuspects(stored, output[key], to, path);
+    path.pop();
+    if (field === stored) continue;
+    if (copy === value) {
+      copy = isArray ? Object([...value]) : { ...value };
+      // A class may have getters for its fields.
+      for (const name in output) if (name in value) copy[name] = value[name];
+    }
+    if (field === undefined) delete copy[key];
+    else copy[key] = field;
   }
-  return found;
+  return copy;
 }
