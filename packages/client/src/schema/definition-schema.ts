@@ -9,7 +9,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
 import { type JsonSchemaOptions, jsonSchema } from "./json/json-schema.ts";
-import { planOf } from "./json/planner.ts";
+import { planOf } from "./plan/planner.ts";
 import { exposingValidator } from "./publishing/exposed-validator.ts";
 import type { Schema } from "./schema.ts";
 import { acceptingAnySchema } from "./untyped-topic.ts";

@@ -12,8 +12,8 @@ import {
 import type { Message } from "../message.ts";
 import { hasValidator, isJsonSchema } from "./is-schema.ts";
 import { declaredPart } from "./json/declared-part.ts";
-import { planOf } from "./json/planner.ts";
 import { halvesOf } from "./key-value-schema.ts";
+import { planOf } from "./plan/planner.ts";
 import { exposedValidatorOf } from "./publishing/exposed-validator.ts";
 import { readsBack } from "./publishing/payload-of-output.ts";
 import type { Schema } from "./schema.ts";

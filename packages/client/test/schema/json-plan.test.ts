@@ -8,7 +8,7 @@ import { z } from "zod";
 import { z as z3 } from "zod/v3";
 import { Schema } from "../../src/index.ts";
 import { schemaOfDefinition } from "../../src/schema/definition-schema.ts";
-import { planOf } from "../../src/schema/json/planner.ts";
+import { planOf } from "../../src/schema/plan/planner.ts";
 import { type Generated, generatedSchemas, withFaults } from "./generated-zod.ts";
 
 interface Codec {

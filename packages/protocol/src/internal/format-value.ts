@@ -70,8 +70,7 @@ function findLoss(value: unknown, name: string | number): Loss | undefined {
     if (isKept(field)) continue;
     // Prisma's queries are plain objects.
     if (key === "then" && typeof field === "function") return ["Promise"];
-    // biome-ignore lint/suspicious/noPrototypeBuiltins: V8 removes this form of the check from a for-in loop
-    const loss = Object.prototype.hasOwnProperty.call(part, key) && findLoss(field, key);
+    const loss = Object.hasOwn(part, key) && findLoss(field, key);
     if (loss) return [key, ...loss];
   }
   return undefined;

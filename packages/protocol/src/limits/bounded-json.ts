@@ -15,7 +15,7 @@ const MAX_INLINE_PROPERTIES = 128;
 export function parseBoundedJson(text: string): unknown {
   const limit = maxDecodedBytes();
   // Valid JSON takes at least two characters per object, so ordinary messages skip the scan.
-  if (text.length * HEAP_BYTES.object > limit) scan(text, limit, Number.POSITIVE_INFINITY);
+  if (text.length * HEAP_BYTES.object > limit) scan(text, limit);
   return parse(text);
 }
 
@@ -31,7 +31,10 @@ export function parseDefinitionJson(text: string): unknown {
 
 /** @throws RangeError if the JSON is too large or too deeply nested for a definition */
 export function checkDefinitionLimits(text: string): void {
-  scan(text, MAX_DEFINITION_BYTES, MAX_DEFINITION_DEPTH);
+  scan(text, MAX_DEFINITION_BYTES, (depth) => {
+    if (depth > MAX_DEFINITION_DEPTH)
+      throw new RangeError(`JSON is nested more than ${MAX_DEFINITION_DEPTH} levels deep`);
+  });
 }
 
 /** Returns the index after the JSON string that opens at `start`, or the text's length if it is never closed. */
@@ -53,7 +56,7 @@ function parse(text: string): unknown {
   }
 }
 
-function scan(text: string, maxBytes: number, maxDepth: number): void {
+function scan(text: string, maxBytes: number, checkDepth?: (depth: number) => void): void {
   const outerCounts: number[] = [];
   let properties = 0;
   // The text, and the strings copied from it.
@@ -71,8 +74,8 @@ function scan(text: string, maxBytes: number, maxDepth: number): void {
         break;
       case "[":
       case "{":
-        if (outerCounts.push(properties) > maxDepth)
-          throw new RangeError(`JSON is nested more than ${maxDepth} levels deep`);
+        outerCounts.push(properties);
+        checkDepth?.(outerCounts.length);
         properties = 0;
         bytes += HEAP_BYTES.object;
         break;

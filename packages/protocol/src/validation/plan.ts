@@ -1,4 +1,4 @@
-import type { QuickWalk } from "./conversion/quick-walk.ts";
+import type { Source } from "./conversion/convert.ts";
 import type { StandardValidator } from "./standard-schema.ts";
 import type { validatedJson } from "./validated-json.ts";
 
@@ -6,7 +6,8 @@ import type { validatedJson } from "./validated-json.ts";
 export interface Plan {
   /** JSON up to this length needs no validation limit. */
   readonly smallLength: number;
-  readonly quickWalk: QuickWalk;
+  /** Returns whether a value is now fully converted. It changes only the JSON of a message or a publisher. */
+  readonly quickWalk: (value: unknown, source: Source, json?: string, hasLong?: boolean) => boolean;
   readonly write: typeof validatedJson;
 }
 

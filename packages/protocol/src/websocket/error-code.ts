@@ -24,10 +24,5 @@ export function formatSendResult(code?: WebSocketErrorCode): string {
 /** Returns the error code in a reply's `result`, or undefined for `ok`. Unknown results map to 8. */
 export function readSendResult(result: string): WebSocketErrorCode | undefined {
   if (result === "ok") return undefined;
-  const number = Number(/^send-error:([1-8])$/.exec(result)?.[1] ?? 8);
-  return isErrorCode(number) ? number : 8;
-}
-
-function isErrorCode(number: number): number is WebSocketErrorCode {
-  return Object.hasOwn(WEBSOCKET_ERRORS, number);
+  return Number(/^send-error:([1-8])$/.exec(result)?.[1] ?? 8) as WebSocketErrorCode;
 }

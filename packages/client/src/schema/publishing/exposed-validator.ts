@@ -11,7 +11,7 @@ import {
   type WhenMissing,
 } from "@pulsewire/protocol/internal";
 import type { JsonDefaults } from "../json/json-defaults.ts";
-import { planOf } from "../json/planner.ts";
+import { planOf } from "../plan/planner.ts";
 import type { Schema } from "../schema.ts";
 
 /** The validator of a JSON schema. */

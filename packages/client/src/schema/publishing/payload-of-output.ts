@@ -1,5 +1,5 @@
 import { formatJson, formatValue, unlessThrown } from "@pulsewire/protocol/internal";
-import { MAX_UNPROVEN_LENGTH, type ValidatorPlan } from "../json/planner.ts";
+import { MAX_UNPROVEN_LENGTH, type ValidatorPlan } from "../plan/planner.ts";
 import type { Schema } from "../schema.ts";
 
 /**

@@ -45,7 +45,7 @@ export function withoutCoercedNulls(
   });
   for (let round = 0; run() && round < MAX_ROUNDS; round++) {
     // A field that rejects its probe handles null on purpose. A union or an exception does not name that field.
-    const rejected = new Set(Array.from(result.issues, (issue) => valueAt(input, pathOf(Object(issue)))));
+    const rejected = new Set([...result.issues].map((issue) => valueAt(input, pathOf(issue))));
     const isNamed = standIns.some((probe) => probe && rejected.has(probe));
     update((probe) => ((isNamed ? !rejected.has(probe) : converted.has(probe)) ? probe : null));
   }

@@ -1,8 +1,5 @@
 // Finds the only branch of a union of objects that a value can match, if a quick test shows that.
-import type { Fields } from "../fields.ts";
-import { placeAt } from "./places.ts";
-import { mayFit } from "./shapes.ts";
-import type { Container, Part } from "./structure.ts";
+import { type Container, type Fields, mayFit, type Part, placeAt } from "@pulsewire/protocol/internal";
 
 type BranchOf = (value: Fields) => Container | undefined;
 

@@ -4,13 +4,13 @@ import {
   isContainer,
   OWN_VALUE,
   type Plan,
-  quickWalkOf,
   type StandardValidator,
   smallLengthOf,
   toJson,
   unlessThrown,
   validatedJson,
 } from "@pulsewire/protocol/internal";
+import { quickWalkOf } from "./quick-walk.ts";
 import { type Survives, survivalOf } from "./zod-plan.ts";
 
 export interface ValidatorPlan extends Plan {

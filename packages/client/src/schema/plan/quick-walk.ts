@@ -1,13 +1,25 @@
 // Visits only the parts of a value that can need work, and restores its plain dates and bigints. It leaves every other
-// case to convert(), so it affects only speed, and a browser bundle omits it.
-import { type Fields, isContainer } from "../fields.ts";
-import { definitionOf } from "../schema-nodes.ts";
-import { INPUT, type Source, STORED } from "./convert.ts";
-import { isUnknown, mayLack, placeAt, placeOf, placesWithin } from "./places.ts";
-import { isArkType } from "./read-arktype.ts";
-import { otherForm } from "./scalars.ts";
-import { keysOf, mayAccept } from "./shapes.ts";
-import type { Container, Part, Place } from "./structure.ts";
+// case to convert(), so it affects only speed.
+import {
+  type Container,
+  definitionOf,
+  type Fields,
+  isArkType,
+  isContainer,
+  isUnknown,
+  keysOf,
+  mayAccept,
+  mayLack,
+  otherForm,
+  type Part,
+  type Place,
+  type Plan,
+  PUBLISHER_JSON,
+  placeAt,
+  placeOf,
+  placesWithin,
+  STORED_JSON,
+} from "@pulsewire/protocol/internal";
 import { indexOf } from "./union-index.ts";
 
 // The kinds of work, as bits.
@@ -24,19 +36,16 @@ const UNDONE = Symbol();
 /** @param isHidden whether convert() would work behind a function here */
 type Visit = (value: unknown, isHidden: boolean) => unknown;
 
-/** Returns whether a value is now fully converted. It changes only the JSON of a message or a publisher. */
-export type QuickWalk = (value: unknown, source: Source, json?: string, hasLong?: boolean) => boolean;
-
-export function quickWalkOf(validator: object): QuickWalk {
+export function quickWalkOf(validator: object): Plan["quickWalk"] {
   const root = placeOf(validator);
   const needs = needsWithin(root);
   const all = needs.get(root) ?? -1;
   const isArk = isArkType(validator);
   const visits: Visit[][] = [[], []];
   return (value, source, json, hasLong = true) => {
-    const isJson = source >= INPUT;
-    const nulls = source === STORED ? COERCED_NULLS | OPTIONAL_NULLS : COERCED_NULLS;
-    let work = source === STORED ? SCALARS | MISSING_NULLS : SCALARS;
+    const isJson = source >= PUBLISHER_JSON;
+    const nulls = source === STORED_JSON ? COERCED_NULLS | OPTIONAL_NULLS : COERCED_NULLS;
+    let work = source === STORED_JSON ? SCALARS | MISSING_NULLS : SCALARS;
     if (all & nulls && (json?.includes("null") ?? true)) work |= nulls;
     if (all & LONGS && isJson && hasLong) work |= LONGS;
     if (!(all & work)) return true;
