@@ -17,7 +17,7 @@ export interface SuiteProgram {
 /** Downloads the Go client through the module proxy and compiles its tests, once per machine. */
 export async function prepareSuite(log: (line: string) => void): Promise<SuiteProgram> {
   const cache = process.env["PULSEWIRE_CACHE"] || join(homedir(), ".cache", "pulsewire");
-  const target = join(cache, `go-client-suite-${version}-patched-2`);
+  const target = join(cache, `go-client-suite-${version}-patched-3`);
   if (!existsSync(target)) {
     log(`compiling the tests of ${module} ${version} in ${target} (once)`);
     await build(target);
@@ -39,6 +39,7 @@ async function build(target: string): Promise<void> {
   await makeWritable(source);
   await avoidIdleSweep(source);
   await cancelBeforeSending(source);
+  await seekPastLastSend(source);
   await runToEnd("go", ["test", "-c", "-o", join(staging, "suite.test"), "./pulsar"], source);
   await rm(target, { recursive: true, force: true });
   await rename(staging, target);
@@ -61,6 +62,13 @@ async function cancelBeforeSending(source: string): Promise<void> {
   const file = join(source, "pulsar", "producer_test.go");
   const goroutine = /func TestMemLimitContextCancel\(.*?go func\(\) \{/s;
   await writeFile(file, (await readFile(file, "utf8")).replace(goroutine, "$&\n<-ctx.Done()"));
+}
+
+/** TestReaderWithSeekByTime seeks to the present to skip its messages, but may still be in the last one's millisecond. */
+async function seekPastLastSend(source: string): Promise<void> {
+  const file = join(source, "pulsar", "reader_test.go");
+  const seek = "reader.SeekByTime(time.Now())";
+  await writeFile(file, (await readFile(file, "utf8")).replace(seek, `time.Sleep(2 * time.Millisecond)\n${seek}`));
 }
 
 function folderOf(download: unknown): string {
