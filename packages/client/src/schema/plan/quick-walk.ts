@@ -177,7 +177,8 @@ function plainTypeOf({ schemas, types, isOpaque }: Place): string | undefined {
     const transforms = [
       effect?.transform,
       type === "pipe" && Object(schema)._zod?.def.out._zod.def.transform,
-      ...morphs,
+      // ArkType 3 has the input among the morphs.
+      ...morphs.filter((each: unknown) => !isArkType(each)),
     ];
     const hasCheck =
       Array.isArray(pipe) && pipe.some((step: Fields) => step["kind"] !== "schema" && step["type"] !== "transform");
