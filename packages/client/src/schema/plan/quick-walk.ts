@@ -20,7 +20,7 @@ import {
   placesWithin,
   STORED_JSON,
 } from "@pulsewire/protocol/internal";
-import { indexOf } from "./union-index.ts";
+import { hasAll, indexOf } from "./union-index.ts";
 
 // The kinds of work, as bits.
 const SCALARS = 1;
@@ -131,6 +131,11 @@ function compile(root: Place, needs: Map<Place, number>, work: number, isInPlace
       if (!own && !isNeeded) return [];
       return { part, key: part.key, isRest: !!part.isRest, own, visit: isNeeded ? visitOf(placeAt(part)) : undefined };
     });
+    // Most rows only need a look at their nullable fields.
+    if (isArray === false && steps.every(({ own, visit, isRest }) => own === MISSING_NULLS && !visit && !isRest)) {
+      const keys = steps.map(({ key }) => key);
+      return (value) => (hasAll(value as Fields, keys) ? value : UNDONE);
+    }
     type Step = (typeof steps)[number];
     const isDoneAt = (parent: Fields, key: string | number, { own, visit }: Step, isHidden: boolean): boolean => {
       const stored = parent[key];

@@ -60,7 +60,7 @@ function byKeys(branches: readonly Container[]): BranchOf {
   };
 }
 
-function hasAll(value: Fields, keys: readonly string[]): boolean {
-  for (const key of keys) if (value[key] === undefined) return false;
+export function hasAll(value: Fields, keys: readonly string[]): boolean {
+  for (let at = 0; at < keys.length; at++) if (value[keys[at] as string] === undefined) return false;
   return true;
 }
