@@ -1,13 +1,17 @@
 import type { Source } from "./conversion/convert.ts";
-import type { StandardValidator } from "./standard-schema.ts";
+import type { StandardValidator, Validation, ValidationResult } from "./standard-schema.ts";
 import type { validatedJson } from "./validated-json.ts";
 
 /** A validator's shortcuts, which affect only speed. */
 export interface Plan {
-  /** JSON up to this length needs no validation limit. */
-  readonly smallLength: number;
-  /** Returns whether a value is now fully converted. It changes only the JSON of a message or a publisher. */
-  readonly quickWalk: (value: unknown, source: Source, json?: string, hasLong?: boolean) => boolean;
+  /** Converts parsed JSON in place and validates it. Returns undefined if it needs `convert()`. */
+  readonly read: (
+    validation: Validation,
+    value: unknown,
+    source: Source,
+    json?: string,
+    hasLong?: boolean,
+  ) => ValidationResult | undefined;
   readonly write: typeof validatedJson;
 }
 

@@ -4,10 +4,13 @@ import {
   isContainer,
   OWN_VALUE,
   type Plan,
+  resultOf,
   type StandardValidator,
   smallLengthOf,
   toJson,
   unlessThrown,
+  type Validation,
+  validate,
   validatedJson,
 } from "@pulsewire/protocol/internal";
 import { quickWalkOf } from "./quick-walk.ts";
@@ -27,17 +30,23 @@ const plans = new WeakMap<StandardValidator, ValidatorPlan>();
 export function planOf(validator: StandardValidator): ValidatorPlan {
   const known = plans.get(validator);
   if (known) return known;
+  const smallLength = smallLengthOf(validator);
+  const quickWalk = quickWalkOf(validator);
   const plan: ValidatorPlan = {
     survives: survivalOf(validator),
-    smallLength: smallLengthOf(validator),
-    quickWalk: quickWalkOf(validator),
+    read({ maxValidationBytes }, value, source, json, hasLong) {
+      if (!quickWalk(value, source, json, hasLong)) return undefined;
+      // Short JSON cannot reach the validation limit.
+      const isSmall = json && json.length <= smallLength;
+      return resultOf(validator, value, isSmall ? Number.POSITIVE_INFINITY : maxValidationBytes);
+    },
     write(validation, value, read) {
-      const isConverted = plan.quickWalk(value, OWN_VALUE);
-      let result = plan.survives && toJson(validation, value, isConverted);
+      const jsonOf = quickWalk(value, OWN_VALUE) ? convertedToJson : toJson;
+      let result = plan.survives && jsonOf(validation, value);
       if (result && result[0].length <= MAX_UNPROVEN_LENGTH && plan.survives?.(result[1], result[2])) return result;
       const input = unlessThrown(() => formatJson(value));
       const isPlain = input !== undefined && isPlainJson(value);
-      result ??= toJson(validation, value, isConverted);
+      result ??= jsonOf(validation, value);
       // If the JSON is unchanged, a consumer would parse exactly what was just validated.
       return isPlain && result[2] === value && result[0] === input
         ? result
@@ -46,6 +55,12 @@ export function planOf(validator: StandardValidator): ValidatorPlan {
   };
   plans.set(validator, plan);
   return plan;
+}
+
+/** Does the work of `toJson()` for a value that needs no conversion. */
+function convertedToJson({ validator, maxValidationBytes }: Validation, value: unknown): ReturnType<typeof toJson> {
+  const output = validate(validator, value, maxValidationBytes);
+  return [formatJson(output), output, value];
 }
 
 /** Whether parsing a value's JSON certainly gives the same value. */

@@ -13,11 +13,11 @@ import {
   otherForm,
   type Part,
   type Place,
-  type Plan,
   PUBLISHER_JSON,
   placeAt,
   placeOf,
   placesWithin,
+  type Source,
   STORED_JSON,
 } from "@pulsewire/protocol/internal";
 import { hasAll, indexOf } from "./union-index.ts";
@@ -36,7 +36,10 @@ const UNDONE = Symbol();
 /** @param isHidden whether convert() would work behind a function here */
 type Visit = (value: unknown, isHidden: boolean) => unknown;
 
-export function quickWalkOf(validator: object): Plan["quickWalk"] {
+/** Returns whether a value is now fully converted. It changes only the JSON of a message or a publisher. */
+type QuickWalk = (value: unknown, source: Source, json?: string, hasLong?: boolean) => boolean;
+
+export function quickWalkOf(validator: object): QuickWalk {
   const root = placeOf(validator);
   const needs = needsWithin(root);
   const all = needs.get(root) ?? -1;
