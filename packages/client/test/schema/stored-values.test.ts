@@ -417,6 +417,11 @@ it("finds a coerced null if an unknown validator reports one issue at a time", (
   expectRead(validator, { a: null, b: null, n: null }, { a: 0, b: 0 });
 });
 
+it("restores a nullable date in a union under a wrapper of ArkType", () => {
+  const { validate } = type({ at: "Date | null", id: "number" }).or({ error: "string" })["~standard"];
+  expectRead({ "~standard": { version: 1, vendor: "own", validate } }, { at, id: 1 }, { at, id: 1 });
+});
+
 it("restores any number of dates for a validator that reports one issue at a time", () => {
   expectRead(v.config(v.array(v.date()), { abortEarly: true }), many(at, 100), many(at, 100));
 });

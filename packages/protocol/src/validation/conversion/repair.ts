@@ -35,7 +35,9 @@ export function repairOf(root: unknown[], swapped: Path[], keeps: Keeps): (issue
       const [parent, key, value] = [valueAt(root, path.slice(0, -1)), `${path.at(-1)}`, valueAt(root, path)];
       if (!isContainer(parent) || key === "__proto__") return [0];
       // One branch's date may be another's string. Elsewhere, any rejected time is tried as a date.
-      const expected = `${isBranch || "date"} ${issue.expected ?? issue.message}`.toLowerCase();
+      const text = `${isBranch || "date"} ${issue.expected ?? issue.message}`.toLowerCase();
+      // ArkType expects "an object or null" for a nullable Date.
+      const expected = text.replace(/object(,| or)/, "date");
       const other = otherForm(value, { has: (type) => expected.includes(type) });
       if (other !== value) return [[parent, key, other]];
       if (value === null || value === undefined) {
