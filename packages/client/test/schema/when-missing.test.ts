@@ -132,6 +132,25 @@ it("fills a null in an intersection, and with a library whose structure is unkno
   }
 });
 
+it.each([z.coerce.number(), z.coerce.number().optional(), z.coerce.number().default(1)])(
+  "fills a null that field %# coerces, with a library whose structure is unknown",
+  (amount) => {
+    const { validate } = z.object({ at: z.date(), lines: z.object({ amount }).array() })["~standard"];
+    const validator = { "~standard": { version: 1 as const, vendor: "other", validate } };
+    const topic = defineTopic({ name, validator, whenMissing: { lines: renamed }, avroDefinition: false });
+    const at = new Date(5);
+    const lines = [5, 0].map((cents) => ({ cents, amount: null }));
+    expect(read(topic, { at, lines })).toStrictEqual({ at, lines: [{ amount: 5 }, { amount: 0 }] });
+  },
+);
+
+it("does not coerce a null that it supplies to a library whose structure is unknown", () => {
+  const { validate } = z.object({ amount: z.coerce.number().optional() })["~standard"];
+  const validator = { "~standard": { version: 1 as const, vendor: "other", validate } };
+  const topic = defineTopic({ name, validator, whenMissing: renamed, avroDefinition: false });
+  expect(read(topic, { cents: null })).toStrictEqual({});
+});
+
 it("takes a null under the old name for a missing optional field", () => {
   const topic = defineTopic({ name, validator: Line.partial(), whenMissing: renamed });
   expect(read(topic, { cents: null })).toStrictEqual({});

@@ -3,6 +3,7 @@ import { unlessThrown } from "../../internal/unless-thrown.ts";
 import { isContainer, type Path, valueAt } from "../fields.ts";
 import { pathOf } from "../issues.ts";
 import type { ValidationResult } from "../standard-schema.ts";
+import type { NullSuppliers } from "../when-missing.ts";
 import { lossOf } from "./choose.ts";
 import { CoercedNull, looksCoerced, nullProbe, refusalOf } from "./null-rule.ts";
 
@@ -10,7 +11,8 @@ import { CoercedNull, looksCoerced, nullProbe, refusalOf } from "./null-rule.ts"
 const MAX_ROUNDS = 8;
 
 /**
- * Returns the result for a valid value without its coerced nulls. It is a refusal if one of them is required.
+ * Returns the result for a valid value without its coerced nulls. It is a refusal if one of them is required, and
+ * `whenMissing` does not supply it.
  *
  * @param load returns the value anew, because a validator may change its argument
  */
@@ -19,6 +21,7 @@ export function withoutCoercedNulls(
   accepted: { readonly value: unknown },
   check: (value: unknown) => ValidationResult,
   load: () => unknown,
+  suppliers?: NullSuppliers,
 ): ValidationResult {
   if (replaceSuspects(value, accepted.value, () => 0) === value) return accepted;
   /** The value to try for each suspect. Null clears it. */
@@ -52,8 +55,10 @@ export function withoutCoercedNulls(
   // Boolean() converts no probe. Unlike a test for null, it is false for 0.
   update((probe, output) => (converted.has(probe) && looksCoerced(output) ? probe : output === true ? 0 : null));
   if (standIns.includes(0)) run();
-  update((probe, output) => (probe || output === false ? undefined : null));
-  if (!standIns.includes(undefined)) return accepted;
+  update((probe, output, path) =>
+    probe || output === false ? suppliers?.get(valueAt(value, path.slice(0, -1)))?.(`${path.at(-1)}`) : null,
+  );
+  if (standIns.every((each) => each === null)) return accepted;
 
   const issues = run();
   // Without the nulls, a union may choose a branch that drops other fields.
