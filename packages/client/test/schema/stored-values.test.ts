@@ -265,6 +265,14 @@ describe("a null", () => {
     expectRead(validator, { start: at, end: null, a: null, b: null }, { start: at, a: null, b: null });
   });
 
+  it("stays in a branch that needs a bigint, although another branch would coerce it", () => {
+    const validator = v.union([
+      v.object({ n: v.nullable(v.number()), id: v.bigint() }),
+      v.object({ n: v.pipe(v.unknown(), v.transform(Number)) }),
+    ]);
+    expectRead(validator, { n: null, id: 7 }, { n: null, id: 7n });
+  });
+
   it("does not move a value to another branch", () => {
     const validator = z.union([z.object({ count: z.coerce.number(), note: z.string() }), z.object({})]);
     for (const codec of codecsOf(validator))
@@ -321,6 +329,15 @@ describe.each([
     ["is left out of an optional field that rejects it", z.string().optional(), {}],
     ["is left out of an optional number", coerce.number().optional(), {}],
     ["is left out of an optional date", coerce.date().optional(), {}],
+    [
+      "is left out of a formatted date",
+      coerce
+        .date()
+        .transform((at) => at.toISOString())
+        .pipe(z.string())
+        .optional(),
+      {},
+    ],
     ["is left out of an optional string", coerce.string().optional(), {}],
     ["is left out of an optional boolean", coerce.boolean().optional(), {}],
     ["gets the default of a coerced field", coerce.number().default(5), { field: 5 }],
@@ -454,6 +471,12 @@ describe("a value that the validator would wrongly accept as it is stored", () =
     ["a union in Valibot", v.union([v.object({ at: v.date() }), v.object({})]), { at }],
   ])("is kept under %s", (_, validator, value) => {
     expectRead(validator, value, value);
+  });
+
+  it("may have a part that cannot be compared, as a Temporal object cannot", () => {
+    const day = z.string().transform((text) => ({ text, valueOf: () => expect.fail("use compare()") }));
+    const topic = defineTopic({ name: "values", validator: z.union([z.object({ at: z.date(), day }), z.object({})]) });
+    expect(topic.parse(formatJson({ at, day: "2030-01-31" }))).toMatchObject({ at, day: { text: "2030-01-31" } });
   });
 
   it("is still changed by a function that does so on purpose", () => {

@@ -2,7 +2,7 @@
 import { charge, type SharedLimit } from "../cost/validation-limit.ts";
 import { deepCopy, isContainer, valueAt } from "../fields.ts";
 import { ask, CoercedNull, looksCoerced } from "./null-rule.ts";
-import { otherForm } from "./scalars.ts";
+import { comparable, otherForm } from "./scalars.ts";
 import type { Place } from "./structure.ts";
 
 /** One way to convert a value, with the sum of the costs of its changes. */
@@ -51,7 +51,11 @@ export function choose(
       );
     if (!result) continue;
     const [output] = result;
-    if (refusal && looksCoerced(valueAt(output, refusal[0] as CoercedNull))) return refusal;
+    if (refusal && looksCoerced(valueAt(output, refusal[0] as CoercedNull))) {
+      // Only a candidate that loses nothing can still win.
+      [best, least] = [refusal, -1];
+      continue;
+    }
     const loss = lossOf(stored, output, hasFallback ? REPLACED : 0);
     if (cost >= ADDED_NULL) {
       // Added nulls must neither hide a wrong field, nor pick one of two branches that both lack fields.
@@ -68,7 +72,7 @@ export function lossOf(stored: unknown, output: unknown, replaced: number): numb
   if (stored === null || stored === undefined) return looksCoerced(output) ? REPLACED : 0;
   let loss = output === undefined ? 1 : 0;
   if (isContainer(stored)) for (const key in stored) loss += lossOf(stored[key], Object(output)[key], replaced);
-  else if (output !== stored && output?.valueOf?.() !== otherForm(stored, { has: Boolean })?.valueOf())
+  else if (output !== stored && comparable(output) !== comparable(otherForm(stored, { has: Boolean })))
     loss += replaced;
   return loss;
 }

@@ -3,6 +3,7 @@ import { isPromise } from "../../internal/is-promise.ts";
 import { formatJson } from "../../internal/json.ts";
 import { type SharedLimit, TooCostlyError, validateWithinLimit } from "../cost/validation-limit.ts";
 import type { ValidationResult } from "../standard-schema.ts";
+import { comparable } from "./scalars.ts";
 import type { NullRule, Place } from "./structure.ts";
 
 /** Stands for a value that has null where only a coercion would accept it. It holds the path of that null. */
@@ -55,9 +56,10 @@ export function outputFor(place: Place, value?: unknown): string | undefined {
   return result && formatJson(result);
 }
 
-/** Whether an output is the result of Number(), Boolean(), String() or new Date() for null. */
+/** Whether an output is the result of Number(), Boolean(), String() or new Date() for null. A date may be formatted. */
 export function looksCoerced(output: unknown): boolean {
-  return output === false || output === "null" || (output instanceof Date ? +output : output) === 0;
+  if (typeof output === "string") return /^(null$|1970-01-01)/.test(output);
+  return output === false || comparable(output) === 0;
 }
 
 /**

@@ -6,6 +6,7 @@ import type { ValidationResult } from "../standard-schema.ts";
 import type { NullSuppliers } from "../when-missing.ts";
 import { lossOf } from "./choose.ts";
 import { CoercedNull, looksCoerced, nullProbe, refusalOf } from "./null-rule.ts";
+import { comparable } from "./scalars.ts";
 
 /** Limits the runs for a validator that reports one issue at a time. */
 const MAX_ROUNDS = 8;
@@ -65,13 +66,10 @@ export function withoutCoercedNulls(
   const isLossy = issues || lossOf(input, result.value, 0) > lossOf(input, accepted.value, 0);
   // An item cannot be missing, and a required field may coerce undefined too.
   update((_, output, path) => {
-    if (isLossy || typeof path.at(-1) === "number" || isGarbled(output)) refused ??= [...path];
+    if (isLossy || typeof path.at(-1) === "number" || output === "undefined" || Number.isNaN(comparable(output)))
+      refused ??= [...path];
   });
   return refused ? refusalOf(CoercedNull.from(result.issues?.[0] ? pathOf(result.issues[0]) : refused)) : result;
-}
-
-function isGarbled(output: unknown): boolean {
-  return output === "undefined" || Number.isNaN(output instanceof Date ? +output : output);
 }
 
 /** Copies the parts of a value that have a suspect, and replaces those. Undefined leaves one out. */

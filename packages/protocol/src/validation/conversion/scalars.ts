@@ -9,6 +9,11 @@ export function otherForm(value: unknown, types: Pick<Set<string>, "has">): unkn
   return typeof value === "bigint" && types.has("number") && `${Number(value)}` === `${value}` ? Number(value) : value;
 }
 
+/** Returns a date's time, and any other value as it is. `valueOf()` would throw for a Temporal object. */
+export function comparable(value: unknown): unknown {
+  return value instanceof Date ? +value : value;
+}
+
 /** Parses an ISO 8601 time with seconds and a zone. Returns undefined for any other string. */
 export function toDate(text: string): Date | undefined {
   if (!DATE_TIME.test(text)) return undefined;
