@@ -36,7 +36,7 @@ export function fromBase64(text: string): Uint8Array | undefined {
     if (text.includes("-") || text.includes("_") || ![-1, unpadded].includes(text.indexOf("="))) return undefined;
     return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   }
-  return VALID.test(text) ? decodeBase64(text, unpadded) : undefined;
+  return VALID.test(text) ? decodeBase64(text) : undefined;
 }
 
 /** Fallback for {@link toBase64} when Buffer is unavailable. */
@@ -46,9 +46,9 @@ export function encodeBase64(bytes: Uint8Array): string {
   return btoa(binary);
 }
 
-/** Fallback for {@link fromBase64}. The first `length` characters must already be validated. */
-export function decodeBase64(text: string, length: number): Uint8Array {
-  const binary = atob(text.slice(0, length));
+/** Fallback for {@link fromBase64}. The text must be valid. */
+export function decodeBase64(text: string): Uint8Array {
+  const binary = atob(text);
   const bytes = new Uint8Array(binary.length);
   for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i);
   return bytes;

@@ -14,7 +14,7 @@ let heapShare: number | undefined;
  */
 export function maxDecodedBytes(): number {
   if (!nodeProcess) return 1024 * MIB;
-  heapShare ??= Math.min(1024 * MIB, Math.max(128 * MIB, totalHeapBytes() / 4));
+  heapShare ??= Math.min(1024 * MIB, Math.max(128 * MIB, Math.floor(totalHeapBytes() / 4)));
   return heapShare;
 }
 

@@ -158,7 +158,8 @@ export function parseReceipt(text: string): Receipt {
   if (json === undefined || typeof result !== "string") {
     throw new ProtocolError("INVALID_WEBSOCKET_MESSAGE", "invalid publish reply");
   }
-  const echo = given("context", scalarText(json["context"]));
+  const context = scalarText(json["context"]);
+  const echo = context === undefined ? {} : { context };
   const code = readSendResult(result);
   if (code !== undefined) {
     return { kind: "error", code, message: scalarText(json["errorMsg"]) ?? WEBSOCKET_ERRORS[code], ...echo };
@@ -207,10 +208,6 @@ function findTypeError(json: JsonObject): PublishRefusal | PublishFatal | undefi
 function numberOf(value: unknown): number | undefined {
   if (typeof value === "number") return Math.trunc(value);
   return typeof value === "string" && /^-?\d{1,15}$/.test(value) ? Number(value) : undefined;
-}
-
-function given<K extends string, V>(name: K, value: V | undefined): { readonly [N in K]?: V } {
-  return (value === undefined ? {} : { [name]: value }) as { readonly [N in K]?: V };
 }
 
 function malformed(reason: string): PublishRefusal {

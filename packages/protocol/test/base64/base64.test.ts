@@ -12,7 +12,7 @@ it("gives the same results with and without Buffer", () => {
       expect(encodeBase64(bytes)).toBe(text);
       expect(fromBase64(text)).toEqual(bytes);
       expect(fromBase64(unpadded)).toEqual(bytes);
-      expect(decodeBase64(text, unpadded.length)).toEqual(bytes);
+      for (const form of [text, unpadded]) expect(decodeBase64(form)).toEqual(bytes);
     }),
     fuzzBudget(),
   );
