@@ -474,7 +474,7 @@ describe("a value that the validator would wrongly accept as it is stored", () =
   });
 
   it("may have a part that cannot be compared, as a Temporal object cannot", () => {
-    const day = z.string().transform((text) => ({ text, valueOf: () => expect.fail("use compare()") }));
+    const day: z.ZodType = z.string().transform((text) => ({ text, valueOf: () => expect.fail("use compare()") }));
     const topic = defineTopic({ name: "values", validator: z.union([z.object({ at: z.date(), day }), z.object({})]) });
     expect(topic.parse(formatJson({ at, day: "2030-01-31" }))).toMatchObject({ at, day: { text: "2030-01-31" } });
   });
