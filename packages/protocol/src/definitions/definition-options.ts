@@ -1,7 +1,7 @@
 import { invalidOption, type OptionProblem } from "../internal/option-problems.ts";
 import type { Schema } from "../schema-info/schema.ts";
 import type { TopicDefinition } from "./definition.ts";
-import { type DefinitionParts, isDefinition, partsOf, topicNameOf } from "./definition-parts.ts";
+import { type DefinitionParts, isDefinition, isFamily, partsOf, topicNameOf } from "./definition-parts.ts";
 
 /** A topic's name or its definition. */
 export type TopicOption<T, Input = unknown> = string | TopicDefinition<T, Input>;
@@ -11,6 +11,11 @@ export type WithNames<Options> = Options & {
   readonly topic?: string | undefined;
   readonly topics?: readonly string[] | undefined;
 };
+
+/** The refusal of a family, for the paths that work on one topic. */
+export function wholeFamily(option: string): OptionProblem {
+  return { option, given: "a family", expected: "one tenant's topic, from for(id)" };
+}
 
 /**
  * Replaces the definitions in `topic` or `topics` with their names and a `schema`. Returns options without a
@@ -30,6 +35,7 @@ export function withoutDefinitions<Options>(
   if (parts === undefined) return options as WithNames<Options>;
   const option = isList ? "topics" : "topic";
   if (parts.reply !== undefined) throw toError({ option, given: "a request", expected: "from defineTopic()" });
+  if (given.some(isFamily)) throw toError(wholeFamily(option));
   if (schema !== undefined) throw toError(invalidOption("schema", schema, "omitted with a topic definition"));
   // One consumer has one schema.
   if (given.some((each) => partsOf(each) !== parts)) {

@@ -2,7 +2,7 @@
 import type { Schema } from "../schema-info/schema.ts";
 import type { StandardValidator } from "../validation/standard-schema.ts";
 import type { WhenMissing } from "../validation/when-missing.ts";
-import type { DefinitionOptions, RequestDefinition, TopicDefinition } from "./definition.ts";
+import type { DefinitionOptions, RequestDefinition, TopicDefinition, TopicFamily, TopicPer } from "./definition.ts";
 
 /** A registered symbol, so that two copies of this package accept each other's definitions. */
 export const DEFINITION_PARTS: unique symbol = Symbol.for("pulsewire.definition");
@@ -22,7 +22,7 @@ export type KeyedEncode = (
   given?: unknown,
 ) => { readonly payload: Uint8Array; readonly key: string | undefined };
 
-/** A definition and its `named()` copies share one such object. */
+/** A definition, its `named()` copies and its members share one such object. */
 export interface DefinitionParts {
   /** The definition's own schema, or a JSON schema that validates but registers nothing. */
   readonly schema: Schema<unknown>;
@@ -38,6 +38,8 @@ export interface DefinitionParts {
   /** Set for a request. It registers nothing, because one reply topic carries the replies to all requests. */
   readonly reply: Schema<unknown> | undefined;
   readonly storeRequests?: boolean | undefined;
+  /** Set for a family, and for its members too. */
+  readonly topicPer?: TopicPer<unknown> | undefined;
 }
 
 /** Returns undefined for anything but a definition. */
@@ -49,6 +51,17 @@ export function partsOf(value: unknown): DefinitionParts | undefined {
 
 export function isDefinition(value: unknown): value is AnyDefinition {
   return partsOf(value) !== undefined;
+}
+
+/** Whether the value stands for all topics of a `topicPer`, and not for one of them. */
+export function isFamily(value: unknown): value is TopicFamily {
+  return isDefinition(value) && (value as Partial<TopicFamily>).for !== undefined;
+}
+
+/** Returns the definition of the topic with the family's own name, which has the backlog from before `topicPer`. */
+export function plainTopicOf<Value, Input>(family: TopicFamily<Value, Input>): TopicDefinition<Value, Input> {
+  const { for: _, ...plain } = family;
+  return plain;
 }
 
 /** Returns a definition's name, and any other value unchanged. */

@@ -16,7 +16,7 @@ export interface TopicDefinition<Value = unknown, Input = unknown, Lenient = str
   readonly kind: "topic";
   /** The topic's name, as it was given. */
   readonly name: string;
-  /** Returns the same definition under another name, for an environment, a tenant or a dead letter topic. */
+  /** Returns the same definition under another name, for an environment or a dead letter topic. */
   named(name: string): TopicDefinition<Value, Input, Lenient>;
   /**
    * Validates a message's JSON, such as the `data` of a server-sent event, and restores its dates and bigints.
@@ -54,6 +54,37 @@ export interface RequestDefinition<Value = unknown, Input = unknown, Reply = unk
     readonly reply: Reply;
     readonly replyInput: ReplyInput;
   };
+}
+
+/**
+ * A definition with `topicPer`, which stands for one topic per tenant. Producers, workers and NestJS handlers take the
+ * whole family. Everything else takes one member, from {@link for}.
+ */
+export interface TopicFamily<Value = unknown, Input = unknown, Lenient = string>
+  extends TopicDefinition<Value, Input, Lenient> {
+  /**
+   * Returns the ordinary definition of one tenant's topic, for routes, streams and statistics. A send to it rejects if
+   * the value belongs to another tenant.
+   *
+   * @throws TypeError for an empty or ill-formed id, or one of over 128 characters once escaped
+   */
+  for(id: TenantId): TopicDefinition<Value, Input, Lenient>;
+  /** Returns the same family under another name, for an environment. */
+  named(name: string): TopicFamily<Value, Input, Lenient>;
+}
+
+/** A number must be an integer, and means the same tenant as its digits. */
+export type TenantId = string | number | bigint;
+
+/** Gives each tenant a topic of its own, named `<name>=<id>=`. */
+export interface TopicPer<Value, Subscription extends string = string> {
+  /**
+   * Returns the id of a value's tenant. It receives the validated value, with its defaults. The id becomes part of a
+   * topic's name, so take it from authentication, and keep personal data out of it.
+   */
+  readonly of: (value: Value) => TenantId;
+  /** The family's only subscription. It is created with each tenant's topic, so jobs wait even if no worker runs. */
+  readonly subscription: Subscription;
 }
 
 /** The type that consumers receive: `ValueOf<typeof orders>`. */
@@ -99,6 +130,15 @@ export interface DefinitionOptions<Value> {
    * refuses a router or another scheme. A page needs the Pulsewire gateway, with the same scheme in `allowTopics`.
    */
   readonly hashingScheme?: "JavaStringHash" | "Murmur3_32Hash" | "BoostHash" | undefined;
+}
+
+/** The option that turns a topic into a {@link TopicFamily}. */
+export interface FamilyOptions<Value, Subscription extends string = string> {
+  /**
+   * Gives each tenant a topic of its own, so that one tenant's backlog never holds up another. Workers share their slots
+   * among the tenants. The topic must be persistent, and not scalable. Default none.
+   */
+  readonly topicPer?: TopicPer<Value, Subscription> | undefined;
 }
 
 /** Options for a topic of JSON values. */

@@ -5,13 +5,17 @@ export type { FieldSupplier, WhenMissing } from "../validation/when-missing.ts";
 export { defineRequest, defineTopic } from "./define.ts";
 export type {
   DefinitionOptions,
+  FamilyOptions,
   InputOf,
   JsonTopicOptions,
   ReplyOf,
   RequestDefinition,
   RequestOptions,
   SchemaTopicOptions,
+  TenantId,
   TopicDefinition,
+  TopicFamily,
+  TopicPer,
   ValueOf,
 } from "./definition.ts";
 export { exactDecimals } from "./exact-decimals.ts";

@@ -98,6 +98,40 @@ export function pendingAckLogsOf(topic: string, subscription: string): [string, 
 
 // Users have messages stored under the names below, so they must never change.
 
+/**
+ * Returns an id as it stands in the name of a family's member. A hyphen is escaped where Pulsar would see a partition.
+ *
+ * @throws URIError for a lone surrogate
+ */
+export function escapeMemberId(id: string): string {
+  return encodeURIComponent(id).replace(/[%!~*'()]|-(?=partition-)/g, (match) =>
+    match === "%" ? ":" : `:${match.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
+}
+
+/** The closing `=` separates the id from suffixes such as `-DLQ`. */
+export function memberTopicOf(family: string, escapedId: string): string {
+  return `${family}=${escapedId}=`;
+}
+
+/** A member's name, or that of one of its partitions, retry topics or dead letter topics. */
+export interface MemberName {
+  readonly family: string;
+  readonly escapedId: string;
+  /** Empty for the member itself. */
+  readonly suffix: string;
+}
+
+export function parseMemberName(name: string): MemberName | undefined {
+  const [, family, escapedId = "", suffix = ""] = /^((?:.*\/)?[^=/]+)=([\w.:-]+)=(-[^/]*)?$/.exec(name) ?? [];
+  return family === undefined ? undefined : { family, escapedId, suffix };
+}
+
+/** Whether the names of members could be derived from this one, and told apart from it. */
+export function isFamilyName(name: string): boolean {
+  return !/(?:=|-partition-)[^/]*$|-(?:DLQ|RETRY)$/.test(name);
+}
+
 /** Keeps a partition suffix, as the Java client does, so each partition has its own dead letter topic. */
 export function deadLetterTopicOf(topic: string, subscription: string): string {
   return `${topic}-${subscription}-${DEAD_LETTER_SUFFIX}`;
@@ -130,7 +164,8 @@ export function namespaceTopicsOf(
 
 /** Whether a topic, partition or segment belongs to a default retry topic of the subscription. */
 export function isRetryTopic(name: string, subscription: string): boolean {
-  return name.includes(`-${subscription}-${RETRY_SUFFIX}`);
+  // A tenant's id may contain the same text.
+  return (parseMemberName(name)?.suffix ?? name).includes(`-${subscription}-${RETRY_SUFFIX}`);
 }
 
 /** Returns the subscription, if `name` is a default retry or dead letter topic of `origin` or one of its partitions. */
