@@ -168,6 +168,14 @@ export function isRetryTopic(name: string, subscription: string): boolean {
   return (parseMemberName(name)?.suffix ?? name).includes(`-${subscription}-${RETRY_SUFFIX}`);
 }
 
+/** Returns the topic that a name counts for: its parent topic, without the subscription's default retry suffix. */
+export function originTopicOf(topic: string, subscription: string): string {
+  const parent = parentTopicOf(topic);
+  const suffix = javaRetryTopicOf("", subscription);
+  // The Java client's retry topic keeps the suffix of its origin's partition.
+  return parent.endsWith(suffix) ? parentTopicOf(parent.slice(0, -suffix.length)) : parent;
+}
+
 /** Returns the subscription, if `name` is a default retry or dead letter topic of `origin` or one of its partitions. */
 export function subscriptionInCopyTopic(name: string, origin: string): string | undefined {
   // Built here, so that browser bundles can leave it out.

@@ -5,6 +5,7 @@ import {
   domainOf,
   isDeadLetterOrRetryTopic,
   namespaceTopicsOf,
+  originTopicOf,
   parentTopicOf,
   partitionOf,
   retryTopicOf,
@@ -53,4 +54,18 @@ it("recognizes the retry and dead letter topics of a subscription", () => {
   const own = ["t-s-DLQ", "t-s-RETRY-partition-1", "t-s-DLQ-other-DLQ"];
   const others = ["t", "t-other-DLQ", "t-s-DLQ-archive"];
   expect([...own, ...others].filter((name) => isDeadLetterOrRetryTopic(name, "s"))).toEqual(own);
+});
+
+it.each([
+  ["t", "t"],
+  ["t-partition-1", "t"],
+  ["t-s-RETRY-partition-1", "t"],
+  ["t-partition-1-s-RETRY", "t"],
+  ["t-other-RETRY", "t-other-RETRY"],
+  ["t-s-DLQ", "t-s-DLQ"],
+  ["jobs=acme=-s-RETRY", "jobs=acme="],
+  ["jobs=x-s-RETRY=", "jobs=x-s-RETRY="],
+  ["segment://a/b/t-s-RETRY/8000-ffff-12", "topic://a/b/t"],
+])("counts %s for the topic %s", (name, origin) => {
+  expect(originTopicOf(name, "s")).toBe(origin);
 });
