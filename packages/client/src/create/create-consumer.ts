@@ -1,4 +1,4 @@
-import { fullName, isScalable } from "@pulsewire/protocol/internal";
+import { fullName, isScalable, retryTopicOf } from "@pulsewire/protocol/internal";
 import type { BaseConsumer } from "../consumer/base-consumer.ts";
 import type { Consumer } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
@@ -12,8 +12,10 @@ import {
   patternRetryTopic,
   resolveRetryTopics,
 } from "../consumer/dead-letter/retry-topics.ts";
+import { EarlierBacklog } from "../consumer/multi-topics/earlier-backlog.ts";
+import { familySelectionOf } from "../consumer/multi-topics/family-topics.ts";
 import { PatternTopics } from "../consumer/multi-topics/pattern-topics.ts";
-import { TopicDiscovery } from "../consumer/multi-topics/topic-discovery.ts";
+import { TopicDiscovery, type TopicDiscoveryOptions } from "../consumer/multi-topics/topic-discovery.ts";
 import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
 import type { TopicSelection } from "../consumer/options/topic-selection.ts";
@@ -30,7 +32,7 @@ const MAX_LOGGED_TOPICS = 100;
 
 type Created<T> = Consumer<T> & Closable & Pick<BaseConsumer<T>, "closeWith">;
 
-/** Creates and subscribes a single-topic, multi-topic or pattern consumer. */
+/** Creates and subscribes a single-topic, multi-topic, pattern or family consumer. */
 export async function createConsumer<T>(
   options: ResolvedConsumerOptions<T>,
   context: ConsumerContext,
@@ -55,6 +57,7 @@ function createSelectedConsumer<T>(
 ): Promise<Created<T>> {
   const { selection } = options;
   if (selection.kind === "pattern") return createPatternConsumer(options, selection, context, signal);
+  if (options.readsFamily) return createFamilyConsumer(options, context, signal);
   const topics = selection.kind === "topic" ? [selection.topic] : selection.topics;
   if (options.retryEnable) return createRetryingConsumer(options, topics, context, signal);
   if (selection.kind === "topic" && !isScalable(selection.topic)) return createTopicConsumer(options, context, signal);
@@ -143,7 +146,7 @@ async function createPatternConsumer<T>(
   signal: AbortSignal,
 ): Promise<Created<T>> {
   const consumer = new TopicsConsumer(options, context);
-  const topics = new PatternTopics(consumer.attachments, patternRetryTopic(options));
+  const topics = new PatternTopics(consumer.attachments, { retryTopic: patternRetryTopic(options) });
   const { pattern } = selection;
   const logged = new Set<string>();
   const isIncluded = (topic: string): boolean => {
@@ -155,16 +158,54 @@ async function createPatternConsumer<T>(
     }
     return false;
   };
-  const discovery = new TopicDiscovery({
-    ...selection,
-    pattern: { ...pattern, matches: isIncluded },
-    context,
+  const discovery = discover({ ...selection, pattern: { ...pattern, matches: isIncluded }, context }, consumer, topics);
+  await consumer.open(async () => topics.addFirst(await discovery.first(signal), signal), discovery);
+  return consumer;
+}
+
+/**
+ * Subscribes to a family's plain topic, which also checks the schema. The members follow in the background, so that
+ * neither their number nor one that is stuck delays the start.
+ */
+async function createFamilyConsumer<T>(
+  given: ResolvedConsumerOptions<T>,
+  context: ConsumerContext,
+  signal: AbortSignal,
+): Promise<Created<T>> {
+  requireQueue(given);
+  const topic = parseTopic(given.topic).toString();
+  const retryLetterTopic = retryTopicOf(topic, given.subscription);
+  const deadLetterPolicy = given.deadLetterPolicy && { ...given.deadLetterPolicy, retryLetterTopic };
+  const options = { ...given, topic, deadLetterPolicy };
+  const request = { signal, autoCreate: options.forceTopicCreation };
+  const own = options.retryEnable ? [topic, retryLetterTopic] : [topic];
+  const found = await Promise.all(own.map((name) => findPartitions(parseTopic(name), context, request)));
+  const consumer = new TopicsConsumer(options, context);
+  const { attachments } = consumer;
+  const backlog = new EarlierBacklog(() => consumer.getCursorsOf(topic), context, attachments.signal);
+  const beforeAdding = takerOf(options.messageListener)?.keepsOrder ? () => backlog.untilFinished() : undefined;
+  const members = new PatternTopics(attachments, { beforeAdding });
+  const discovery = discover({ ...familySelectionOf(options), context }, consumer, members);
+  let names: ReadonlySet<string> = new Set();
+  await consumer.open(async () => {
+    await attachments.addFirst(found, signal);
+    names = await discovery.first(signal);
+  }, discovery);
+  members.update(names, false);
+  return consumer;
+}
+
+function discover<T>(
+  options: Omit<TopicDiscoveryOptions, "onTopics" | "onPollFailed">,
+  consumer: TopicsConsumer<T>,
+  topics: PatternTopics<T>,
+): TopicDiscovery {
+  return new TopicDiscovery({
+    ...options,
     onTopics: (names, isPoll) => {
       topics.update(names, isPoll);
       consumer.onTopicsListed();
     },
     onPollFailed: (error) => consumer.onTopicsListed(error),
   });
-  await consumer.open(async () => topics.addFirst(await discovery.first(signal), signal), discovery);
-  return consumer;
 }

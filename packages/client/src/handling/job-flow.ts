@@ -242,6 +242,7 @@ export class JobFlow {
   #release(job: Job): void {
     job.state = "released";
     this.#workload.held.release(job);
+    this.#rules.onReleased(job);
     this.#onTurn(this.#workload.lanes.leave(job));
     if (job.redelivery?.state === "waiting") this.#joinLane(job.redelivery);
   }

@@ -15,6 +15,7 @@ const PER_MESSAGE = [
   "onCallStarted",
   "onCallEnded",
   "onSettled",
+  "onReleased",
 ] as const;
 
 type RulesByMethod = { readonly [Method in (typeof PER_MESSAGE)[number]]: readonly Required<Pick<Rule, Method>>[] };
@@ -109,6 +110,10 @@ export class RuleSet implements Required<Rule> {
 
   onSettled(job: Job): void {
     for (const rule of this.#with.onSettled) rule.onSettled(job);
+  }
+
+  onReleased(job: Job): void {
+    for (const rule of this.#with.onReleased) rule.onReleased(job);
   }
 
   onShareFailed(): void {

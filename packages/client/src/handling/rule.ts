@@ -69,6 +69,8 @@ export interface Rule {
   onFailed?(settled: Promise<void> | undefined): void;
   /** The job is settled, has a planned retry, or is left for its handler to settle. */
   onSettled?(job: Job): void;
+  /** The scheduler no longer holds the job. */
+  onReleased?(job: Job): void;
   /** `Commands.share` could not copy a message to the retry topic, so its job runs in this instance. */
   onShareFailed?(): void;
   /** Ends the rule's delays at once, because an application's test asks to skip them. */

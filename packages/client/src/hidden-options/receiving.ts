@@ -11,6 +11,7 @@ export const NEVER_CLOSES: unique symbol = Symbol.for("pulsewire.neverCloses");
 export const PATTERN_COMPILER: unique symbol = Symbol.for("pulsewire.patternCompiler");
 export const PEEKS: unique symbol = Symbol.for("pulsewire.peeks");
 export const READS_ALL_MATCHES: unique symbol = Symbol.for("pulsewire.readsAllMatches");
+export const READS_FAMILY: unique symbol = Symbol.for("pulsewire.readsFamily");
 export const READS_ON: unique symbol = Symbol.for("pulsewire.readsOn");
 export const SERVES_HANDLERS: unique symbol = Symbol.for("pulsewire.servesHandlers");
 export const STORED: unique symbol = Symbol.for("pulsewire.storedMessage");
@@ -42,6 +43,8 @@ export interface HiddenConsumerOptions extends HiddenReaderOptions {
    * the replacement for `pulsar-client`, and by the gateway for other clients.
    */
   readonly [READS_ALL_MATCHES]?: boolean;
+  /** `topic` is a family's plain topic, and the consumer also finds its members. Set by the worker engine. */
+  readonly [READS_FAMILY]?: boolean | undefined;
 }
 
 /** Properties of the function in the option `messageListener`. */

@@ -26,10 +26,10 @@ export function resolveConsumerOptions(
   options: PulsarConsumerOptions,
   read: OptionReader,
   namespace: string,
-  retryMode: RetryMode,
+  defaults: { readonly retryMode: RetryMode; readonly isFamily: boolean },
 ): ResolvedConsumerOptions {
   const { deadLetter, ...handling } = readHandlingOptions(read, options, {
-    retryMode,
+    ...defaults,
     concurrency: 16,
     nonRetriable: [BadRequestException],
   });

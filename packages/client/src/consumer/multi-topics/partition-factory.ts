@@ -1,8 +1,10 @@
+import { parseMemberName } from "@pulsewire/protocol/internal";
 import type { TopicPartition, TopicPartitions } from "../../topics/topic-partitions.ts";
 import { patternRetryTopic } from "../dead-letter/retry-topics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { PartitionConsumer } from "../partition-consumer.ts";
 import type { PartitionConsumerOptions } from "../partition-context.ts";
+import { familyPolicyOf } from "./family-topics.ts";
 
 /** Creates and opens partition consumers. Readers supply their own implementation. */
 export interface PartitionFactory<T> {
@@ -23,6 +25,12 @@ export function consumerFactory<T>(): PartitionFactory<T> {
   };
 }
 
+/** Whether a consumer gets the topic from the broker's list, and so lets go of it once it is deleted. */
+export function isDiscovered<T>(options: ResolvedConsumerOptions<T>, topic: string): boolean {
+  if (options.readsFamily) return parseMemberName(topic) !== undefined;
+  return options.selection.kind === "pattern" && topic !== patternRetryTopic(options);
+}
+
 /** Derives a partition's options from the parent consumer's. */
 export function toPartitionOptions<T>(
   options: ResolvedConsumerOptions<T>,
@@ -31,13 +39,12 @@ export function toPartitionOptions<T>(
 ): ResolvedConsumerOptions<T> {
   const { receiverQueueSize, receiverQueueSizeBytes, maxTotalReceiverQueueSizeAcrossPartitions: total } = options;
   const share = count === 0 ? receiverQueueSize : Math.max(1, Math.floor(total / count));
-  const isDiscovered =
-    options.selection.kind === "pattern"
-      ? parent !== patternRetryTopic(options)
-      : options.javaRetryTopics?.includes(parent);
+  const { deadLetterPolicy: policy, readsFamily, subscription } = options;
+  const isFound = isDiscovered(options, parent) || options.javaRetryTopics?.includes(parent);
   return {
     ...options,
     topic,
+    deadLetterPolicy: readsFamily && policy ? familyPolicyOf(policy, parent, subscription) : policy,
     receiverQueueSize: Math.min(receiverQueueSize, share),
     // While one partition waits for the broker, the others keep the application busy.
     growsReceiverQueue: false,
@@ -46,6 +53,6 @@ export function toPartitionOptions<T>(
     // The parent pauses and resumes its partitions.
     startPaused: false,
     // Subscribing must not recreate a topic that was deleted after it was discovered.
-    forceTopicCreation: options.forceTopicCreation && !isDiscovered,
+    forceTopicCreation: options.forceTopicCreation && !isFound,
   };
 }

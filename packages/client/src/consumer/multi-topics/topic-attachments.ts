@@ -22,14 +22,13 @@ import { mapInSlices } from "../../util/map-in-slices.ts";
 import { openAll } from "../../util/open-all.ts";
 import type { Consumer, ConsumerEvents, UnsubscribeOptions } from "../consumer.ts";
 import type { ConsumerContext } from "../consumer-context.ts";
-import { patternRetryTopic } from "../dead-letter/retry-topics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import type { PartitionConsumer } from "../partition-consumer.ts";
 import { settleAll } from "../promises.ts";
 import { PrefetchBudget } from "../receiving/prefetch-budget.ts";
 import type { ConsumerSet } from "./consumer-set.ts";
 import type { FanInQueue } from "./fan-in-queue.ts";
-import { type PartitionFactory, toPartitionOptions } from "./partition-factory.ts";
+import { isDiscovered, type PartitionFactory, toPartitionOptions } from "./partition-factory.ts";
 
 interface TopicAttachmentsOptions<T> {
   readonly options: ResolvedConsumerOptions<T>;
@@ -58,11 +57,12 @@ const FORWARDED = [
 
 /**
  * Adds and removes a consumer's topics, watches them for new partitions, and fails a topic when one of its partitions
- * fails. A pattern consumer instead adds and removes individual partitions as the broker lists them.
+ * fails. The topics of a pattern or family are instead added and removed by partition, as the broker lists them.
  */
 export class TopicAttachments<T> {
+  /** The discovered partitions that have failed, and that the next poll tries again. */
+  readonly failures: Map<string, ConsumerEvents["topicFailed"]> = new Map();
   readonly #options: TopicAttachmentsOptions<T>;
-  readonly #isPattern: boolean;
   /** Polls for new partitions, by topic. */
   readonly #polls: Map<string, PartitionUpdates> = new Map();
   readonly #adding: Map<string, Promise<void>> = new Map();
@@ -77,13 +77,17 @@ export class TopicAttachments<T> {
 
   constructor(options: TopicAttachmentsOptions<T>) {
     this.#options = options;
-    this.#isPattern = options.options.selection.kind === "pattern";
     this.#isPaused = options.options.startPaused;
     const { autoScaledReceiverQueueSizeEnabled: isAutoScaled, receiverQueueSizeBytes } = options.options;
     // A queue of a fixed size keeps all its permits while idle, so idle topics would use up a shared limit.
     this.#prefetchBudget = isAutoScaled ? new PrefetchBudget(receiverQueueSizeBytes) : undefined;
     // Each subscribing partition adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.#ended.signal);
+  }
+
+  /** Aborts when the consumer closes. */
+  get signal(): AbortSignal {
+    return this.#ended.signal;
   }
 
   /** Subscribes to all of the initial topics or none. */
@@ -135,11 +139,15 @@ export class TopicAttachments<T> {
     await this.#addOnce(partition.topic, async () => {
       const addition = { topic, partitions: [partition], count: request.count };
       try {
+        this.#ended.signal.throwIfAborted();
         await this.#addLater(addition, request.signal, request.isLater);
       } catch (error) {
         failure = toPulsarError(error, topic);
       }
     });
+    if (this.#ended.signal.aborted || (failure === undefined && !this.failures.has(partition.topic))) return failure;
+    this.#recordResult(topic, partition.topic, failure);
+    this.#options.onChange(failure);
     return failure;
   }
 
@@ -159,16 +167,6 @@ export class TopicAttachments<T> {
     if (topic === undefined) return;
     this.registerSegmented(topic);
     this.#options.onChange(undefined);
-  }
-
-  /** Full topic names, including failed topics. */
-  get topics(): string[] {
-    return this.#options.set.topics;
-  }
-
-  /** Full names of the consumed partitions. */
-  get partitionNames(): string[] {
-    return this.#options.set.all.map(({ topic }) => topic);
   }
 
   /** Whether the partition with this full name is consumed. */
@@ -201,6 +199,7 @@ export class TopicAttachments<T> {
   removePartition(topic: string, name: string): void {
     const { set } = this.#options;
     const partition = set.get(name);
+    if (this.failures.delete(name)) this.#options.onChange(undefined);
     if (partition !== undefined) {
       set.remove(partition);
       void this.#closeRemoved(partition);
@@ -283,7 +282,7 @@ export class TopicAttachments<T> {
 
   /** Subscribes to a topic or partition outside the initial topic list. */
   async #addLater(addition: TopicPartitions, signal: AbortSignal | undefined, isLater: boolean): Promise<void> {
-    const { set, emit, onChange } = this.#options;
+    const { options, set, emit, onChange } = this.#options;
     const { topic } = addition;
     let isNew = false;
     // A failed topic stays "failed" until the retry succeeds.
@@ -293,7 +292,8 @@ export class TopicAttachments<T> {
     } catch (error) {
       const isKnown = set.stateOf(topic) === "failed";
       if (!isKnown && set.partitionsOf(topic).length === 0) set.forget(topic);
-      const shouldReport = this.#isPattern && !isKnown && !this.#ended.signal.aborted;
+      const isRetried = options.selection.kind === "pattern" || isDiscovered(options, topic);
+      const shouldReport = isRetried && !isKnown && !this.#ended.signal.aborted;
       if (shouldReport) this.#onNotAttached(topic, toPulsarError(error, topic));
       throw error;
     }
@@ -446,8 +446,9 @@ export class TopicAttachments<T> {
     const { set } = this.#options;
     if (set.get(consumer.topic) !== consumer) return;
     const reason = error ?? new AlreadyClosedError("the partition consumer failed", { topic: consumer.topic });
-    if (this.#isPattern && topic !== patternRetryTopic(this.#options.options)) {
+    if (isDiscovered(this.#options.options, topic)) {
       set.remove(consumer);
+      this.#recordResult(topic, consumer.topic, reason);
       this.#onNotAttached(topic, reason);
       return;
     }
@@ -473,7 +474,12 @@ export class TopicAttachments<T> {
     else onChange(reason);
   }
 
-  /** Handles a missing or failed partition of a pattern consumer. The next poll may rediscover it. */
+  #recordResult(topic: string, name: string, error: PulsarError | undefined): void {
+    if (error === undefined || error.code === "TOPIC_NOT_FOUND") this.failures.delete(name);
+    else this.failures.set(name, { topic, error });
+  }
+
+  /** Handles a discovered partition that is missing or has failed. The next poll may rediscover it. */
   #onNotAttached(topic: string, error: PulsarError): void {
     const { set, emit, onChange } = this.#options;
     const isGone = error.code === "TOPIC_NOT_FOUND";

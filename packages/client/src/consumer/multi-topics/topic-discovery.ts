@@ -11,7 +11,7 @@ import type { TopicUpdates } from "./topics-consumer.ts";
 import type { TopicsPattern } from "./topics-pattern.ts";
 
 export interface TopicDiscoveryOptions {
-  readonly pattern: TopicsPattern;
+  readonly pattern: Pick<TopicsPattern, "namespace" | "brokerPattern" | "matches" | "waitForTurn">;
   readonly mode: TopicsModeName;
   readonly discoveryPeriodMs: number;
   readonly context: ClientContext;
@@ -24,6 +24,12 @@ export interface TopicDiscoveryOptions {
   readonly onPollFailed: (error: unknown) => void;
 }
 
+interface Listing {
+  readonly listed: ReadonlySet<string>;
+  /** The listed topics that match. */
+  readonly names: ReadonlySet<string>;
+}
+
 // A poll is repeated if a watcher update arrives while it is in flight.
 const MAX_POLL_ATTEMPTS = 3;
 
@@ -33,6 +39,8 @@ const MAX_POLL_ATTEMPTS = 3;
  */
 export class TopicDiscovery implements TopicUpdates {
   readonly #options: TopicDiscoveryOptions;
+  /** The broker's own list. Its hash spares the broker from sending it again, and may cover more than the matches. */
+  #listed: ReadonlySet<string> = new Set();
   #names: ReadonlySet<string> = new Set();
   /** Incremented by each watcher update, to invalidate a poll in flight. */
   #revision = 0;
@@ -48,8 +56,7 @@ export class TopicDiscovery implements TopicUpdates {
   /** Lists the initial matches, retrying until the operation timeout. */
   async first(signal: AbortSignal): Promise<ReadonlySet<string>> {
     const { context } = this.#options;
-    const names = await retry(() => this.#list(signal), { ...context, timeoutMs: context.operationTimeoutMs, signal });
-    this.#names = names ?? this.#names;
+    this.#apply(await retry(() => this.#list(signal), { ...context, timeoutMs: context.operationTimeoutMs, signal }));
     return this.#names;
   }
 
@@ -81,24 +88,29 @@ export class TopicDiscovery implements TopicUpdates {
   async #poll(signal: AbortSignal): Promise<void> {
     for (let attempt = 0; attempt < MAX_POLL_ATTEMPTS; attempt++) {
       const revision = this.#revision;
-      const names = await this.#list(signal);
+      const listing = await this.#list(signal);
       if (signal.aborted) return;
       if (revision !== this.#revision) continue;
-      this.#names = names ?? this.#names;
+      this.#apply(listing);
       break;
     }
     this.#options.onTopics(this.#names, true);
   }
 
-  /** Returns the current matches, or undefined if they are unchanged. */
-  async #list(signal: AbortSignal): Promise<ReadonlySet<string> | undefined> {
+  #apply(listing: Listing | undefined): void {
+    this.#listed = listing?.listed ?? this.#listed;
+    this.#names = listing?.names ?? this.#names;
+  }
+
+  /** Returns undefined if the topics are unchanged. */
+  async #list(signal: AbortSignal): Promise<Listing | undefined> {
     const { pattern, mode, context } = this.#options;
-    const hash = topicListHash(this.#names);
+    const hash = topicListHash(this.#listed);
     const options = { mode, pattern: pattern.brokerPattern, hash, signal };
     const topics = await context.lookup.topicsOfNamespace(pattern.namespace, options);
     if (topics === undefined) return undefined;
     const matches = await this.#matchEach(topics, signal);
-    return new Set(topics.filter((_, index) => matches[index]));
+    return { listed: new Set(topics), names: new Set(topics.filter((_, index) => matches[index])) };
   }
 
   async #matchEach(topics: readonly string[], signal: AbortSignal): Promise<boolean[]> {
@@ -126,7 +138,7 @@ export class TopicDiscovery implements TopicUpdates {
       pattern: brokerPattern,
       context,
       connect: (signal) => serviceConnector.connect(namespace, { signal }),
-      known: () => this.#names,
+      known: () => this.#listed,
       onTopics: (topics) => this.#onChange(topics, signal),
       onAttached: () => void this.#addMissed(signal),
     });
@@ -144,17 +156,19 @@ export class TopicDiscovery implements TopicUpdates {
 
   /** The broker lists the topics before it registers a watcher, and never reports one that is created in between. */
   async #addMissed(signal: AbortSignal): Promise<void> {
-    const known = this.#names;
+    const known = this.#listed;
     // After a failure, the next poll finds them.
-    const names = await this.#list(signal).catch(() => undefined);
-    const missed = [...(names ?? [])].filter((name) => !known.has(name));
-    if (missed.length > 0) this.#onChange([...this.#names, ...missed], signal);
+    const listing = await this.#list(signal).catch(() => undefined);
+    const missed = [...(listing?.names ?? [])].filter((name) => !known.has(name));
+    if (missed.length > 0) this.#onChange([...this.#listed, ...missed], signal);
   }
 
   #onChange(topics: readonly string[], signal: AbortSignal): void {
     if (signal.aborted) return;
     this.#revision += 1;
-    this.#names = new Set(topics.filter((topic) => this.#names.has(topic) || this.#matches(topic)));
+    const isMatch = (topic: string): boolean =>
+      this.#listed.has(topic) ? this.#names.has(topic) : this.#matches(topic);
+    this.#apply({ listed: new Set(topics), names: new Set(topics.filter(isMatch)) });
     this.#options.onTopics(this.#names, false);
   }
 

@@ -87,6 +87,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   /** Only set for a worker, whose caller cannot add a failed topic again. */
   readonly #retryTopic: string | undefined;
   #restoreTimer: Timer | undefined;
+  #reportTimer: Timer | undefined;
   #cannotListTopics = false;
   #updates: TopicUpdates | undefined;
   #lastState: ConsumerState = "connecting";
@@ -166,6 +167,16 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     this.#updates = updates;
     updates?.start();
     this.#restoreRetryTopic();
+    // The report waits until the application has added its listeners.
+    const failures = [...this.attachments.failures.values()];
+    if (failures.length > 0) this.#reportTimer = this.#clock.setTimeout(() => this.#reportFailures(failures), 0);
+  }
+
+  #reportFailures(failures: readonly ConsumerEvents["topicFailed"][]): void {
+    for (const failure of failures) {
+      this.#onTopicFailed(failure);
+      this.emitter.emit("topicFailed", failure);
+    }
   }
 
   get topics(): ReadonlyMap<string, ConsumerState> {
@@ -174,12 +185,14 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   protected get openState(): ConsumerState {
     if (this.#failure !== undefined) return "failed";
-    return this.#set.areAllReady && !this.#isPatternUnavailable && !this.#isRetryTopicLost ? "ready" : "reconnecting";
+    return this.#set.areAllReady && !this.#missesTopics && !this.#isRetryTopicLost ? "ready" : "reconnecting";
   }
 
   protected get openProblem(): string | undefined {
     const error = this.#attachError;
-    if (isOperatorFault(error) && (this.#isRetryTopicLost || this.#isPatternUnavailable)) return describeRefusal(error);
+    if (isOperatorFault(error) && (this.#isRetryTopicLost || this.#missesTopics)) return describeRefusal(error);
+    for (const { error } of this.attachments.failures.values())
+      if (isOperatorFault(error)) return describeRefusal(error);
     for (const { problem } of this.#set.all) if (problem !== undefined) return problem;
     return undefined;
   }
@@ -208,10 +221,12 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     }, RESTORE_INTERVAL_MS);
   }
 
-  /** Whether a worker's pattern has no topics because of an error, and not because none match. The next poll retries. */
-  get #isPatternUnavailable(): boolean {
+  /** Whether an error keeps a worker from topics of its pattern or family. The next poll retries. */
+  get #missesTopics(): boolean {
     const { selection, messageListener } = this.#options;
-    if (selection.kind !== "pattern" || takerOf(messageListener) === undefined || !this.#set.isEmpty) return false;
+    if (takerOf(messageListener) === undefined) return false;
+    if (this.attachments.failures.size > 0) return true;
+    if (selection.kind !== "pattern" || !this.#set.isEmpty) return false;
     return this.#cannotListTopics || [...this.topics.values()].includes("failed");
   }
 
@@ -224,9 +239,9 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   /** Why no message other than a retry can arrive, if that is so. Not part of the public API. */
   get endOfInput(): "terminated" | "lost" | undefined {
-    const { selection } = this.#options;
-    // A pattern can match a new topic at any time.
-    if (selection.kind === "pattern") return undefined;
+    const { selection, readsFamily } = this.#options;
+    // A pattern or family can get a new topic at any time.
+    if (selection.kind === "pattern" || readsFamily) return undefined;
     let end: "terminated" | "lost" | undefined;
     for (const name of selection.kind === "topic" ? [selection.topic] : selection.topics) {
       const topic = fullName(name);
@@ -398,6 +413,11 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
   }
 
   /** Not part of the public API. */
+  async getCursorsOf(topic: string): Promise<readonly PartitionCursor[]> {
+    return (await Promise.all(this.#set.partitionsOf(topic).map((partition) => partition.getCursors()))).flat();
+  }
+
+  /** Not part of the public API. */
   gapProbesOf(topic: string): GapProbes | undefined {
     return this.#set.get(topic)?.gapProbesOf();
   }
@@ -454,6 +474,7 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   protected async shutDown(): Promise<void> {
     this.#clock.clearTimeout(this.#restoreTimer);
+    this.#clock.clearTimeout(this.#reportTimer);
     await Promise.all([this.#updates?.stop(), this.attachments.close()]);
   }
 

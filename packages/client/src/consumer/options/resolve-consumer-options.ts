@@ -11,6 +11,7 @@ import {
   PATTERN_COMPILER,
   PEEKS,
   READS_ALL_MATCHES,
+  READS_FAMILY,
   READS_ON,
 } from "../../hidden-options/receiving.ts";
 import { MEMORY_ACCOUNT } from "../../hidden-options/sending.ts";
@@ -68,6 +69,8 @@ interface Computed {
   readonly readsOn?: boolean | undefined;
   /** Set if a pattern also gets the copies of other subscriptions. */
   readonly readsAllMatches?: boolean | undefined;
+  /** Set if the selected topic is a family's plain topic, whose members are consumed too. */
+  readonly readsFamily?: boolean | undefined;
   /** Set on a caller's consumer of its reply topic. */
   readonly readsReplies?: boolean | undefined;
   /** Set if Pulsewire made up the subscription's name. */
@@ -119,6 +122,7 @@ export function resolveConsumerOptions<T>(
     hasGeneratedName: options?.[GENERATED_NAME] === true,
     readsReplies: isServingHandlers(options?.messageListener),
     readsAllMatches: options?.[READS_ALL_MATCHES],
+    readsFamily: options?.[READS_FAMILY],
     peeks: options?.[PEEKS],
     readsOn: options?.[READS_ON],
     memoryAccount: options?.[MEMORY_ACCOUNT],

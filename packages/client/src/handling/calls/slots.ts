@@ -23,8 +23,12 @@ export class Slots {
     this.#advance = advance;
   }
 
+  get free(): number {
+    return this.limit - this.#work.calls.length + this.#released.size;
+  }
+
   get hasFree(): boolean {
-    return this.#work.calls.length - this.#released.size < this.limit;
+    return this.free > 0;
   }
 
   /** The number of running calls without a slot. */

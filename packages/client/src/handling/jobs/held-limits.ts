@@ -37,6 +37,11 @@ export class HeldLimits {
     return this.#workload.held.bytes < this.#maxBytes;
   }
 
+  get areHalfUsed(): boolean {
+    const { count, bytes } = this.#workload.held;
+    return count > this.#active && (count >= this.#active + this.#maxWaiting / 2 || bytes >= this.#maxBytes / 2);
+  }
+
   areReached(): boolean {
     const { count, withheldAcks } = this.#workload.held;
     if (count >= this.#active + this.#maxWaiting || (count > this.#active && !this.hasRoomForBytes)) return true;

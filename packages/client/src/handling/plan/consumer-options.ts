@@ -1,6 +1,7 @@
 import { UNLIMITED_REDELIVERIES } from "../../consumer/dead-letter/dead-letter-policy.ts";
 import type { ConsumerOptions } from "../../consumer/options/consumer-options.ts";
 import { asListener, type MessageTaker } from "../../consumer/receiving/message-taker.ts";
+import { READS_FAMILY } from "../../hidden-options/receiving.ts";
 import { activeMessagesOf, type HandlingPlan } from "./handling-plan.ts";
 
 export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): ConsumerOptions<unknown> {
@@ -18,6 +19,7 @@ export function consumerOptionsOf(plan: HandlingPlan, taker?: MessageTaker): Con
     // Finished work is repeated if the broker moves the partition before the acknowledgement arrives.
     acknowledgmentGroupTimeMs: 1,
     ...consumer,
+    [READS_FAMILY]: plan.isFamily,
     negativeAckRedeliveryBackoff: { minDelayMs, maxDelayMs, multiplier },
     messageListener: taker && asListener(taker),
     retryEnable: mode === "retryTopic",

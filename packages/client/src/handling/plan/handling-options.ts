@@ -19,7 +19,7 @@ export type RetryMode = "nack" | "retryTopic" | "inline";
 /** Retry policy for failed messages. */
 export interface RetryOptions {
   /**
-   * Default `retryTopic` for a single topic, `nack` for several, and `inline` for non-persistent topics and for
+   * Default `retryTopic` for a single topic or a family, `nack` for several, and `inline` for non-persistent topics and for
    * Exclusive, Failover and ordered handlers. NestJS also uses `nack` for requests, broadcasts, manual acknowledgement
    * and transactions.
    */
@@ -87,7 +87,11 @@ export type ErrorClass = abstract new (...args: never[]) => unknown;
 interface HandlingDefaults extends Pick<HandlingOptions, "concurrency" | "nonRetriable"> {
   /** The default retry mode of shared subscriptions without ordering. */
   readonly retryMode: RetryMode;
+  readonly isFamily: boolean;
 }
+
+/** With a single slot, one tenant's hanging call would stop all others. */
+const FAMILY_CONCURRENCY = 16;
 
 const TYPE_BY_ORDERING = { none: "Shared", key: "Key_Shared", topic: "Failover" } as const;
 
@@ -106,12 +110,13 @@ export function readHandlingOptions(
   read.skip("deadLetter");
   const shareWork = read.boolean("shareWork", false);
   const unorderedMode = shareWork ? "retryTopic" : defaults.retryMode;
+  const concurrency = ordering === "topic" ? 1 : defaults.concurrency;
   const options: HandlingOptions = {
     subscription: read.requiredText("subscription"),
     subscriptionType,
     subscriptionInitialPosition: read.oneOf("subscriptionInitialPosition", ["Latest", "Earliest"], undefined),
     ordering,
-    concurrency: int32(read, "concurrency", ordering === "topic" ? 1 : defaults.concurrency),
+    concurrency: int32(read, "concurrency", defaults.isFamily ? FAMILY_CONCURRENCY : concurrency),
     retry: readRetry(read.nested("retry"), isUnordered ? unorderedMode : "inline"),
     deadLetter: given?.deadLetter === false ? false : readDeadLetter(read.nested("deadLetter")),
     nonRetriable: read.value(

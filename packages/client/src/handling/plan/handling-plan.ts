@@ -27,6 +27,8 @@ export interface HandlingPlan {
   /** The dead letter topic of all messages. Undefined if each consumed topic has its own. */
   readonly deadLetterTopic: string | undefined;
   readonly readsNonPersistent: boolean;
+  /** Set if `consumer.topic` is the plain topic of a family, whose members are handled too. */
+  readonly isFamily?: boolean | undefined;
   /** The number of key groups that publishers should use, or 0 for none. Set for a topic definition with a key. */
   readonly keyGroups?: number | undefined;
   /** Set if each call takes several messages. */
@@ -95,10 +97,10 @@ export function mayGrowQueue(plan: HandlingPlan): boolean {
   return canReturnPrefetch(plan) && (receiverQueueSize ?? total) === undefined;
 }
 
-/** Divides `concurrency` among the topics. A pattern can match any number of them, so each gets one slot. */
-export function slotsPerTopicOf({ consumer, options: { concurrency } }: HandlingPlan): number {
+/** Divides `concurrency` among the topics. A pattern or family can have any number of them, so each gets one slot. */
+export function slotsPerTopicOf({ consumer, isFamily, options: { concurrency } }: HandlingPlan): number {
   const selection = readTopicSelection(new OptionReader("consumer options", consumer));
-  return selection.kind === "pattern" ? 1 : concurrency / Math.max(1, namesOf(selection).length);
+  return selection.kind === "pattern" || isFamily ? 1 : concurrency / Math.max(1, namesOf(selection).length);
 }
 
 /**

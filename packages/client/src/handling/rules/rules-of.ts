@@ -3,6 +3,7 @@ import type { Rule, RuleContext } from "../rule.ts";
 import { AckTimeouts } from "./ack-timeouts.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 import { CrashGuard } from "./crashes/crash-guard.ts";
+import { FairSlots } from "./fair-slots.ts";
 import { MixedKeyGroups } from "./mixed-key-groups.ts";
 import { MixedKeys } from "./mixed-keys.ts";
 import { PrefetchReturn } from "./prefetch-return.ts";
@@ -23,6 +24,7 @@ export function rulesOf(context: RuleContext): Rule[] {
   const rules: Rule[] = [];
   if (canReturnPrefetch(plan)) rules.push(new PrefetchReturn(context));
   if (circuitBreaker !== undefined) rules.push(new CircuitBreaker(context, circuitBreaker));
+  if (plan.isFamily) rules.push(new FairSlots(context));
   // Every scheduler waits for solo runs, because another handler of its client may count crashes.
   rules.push(soloRuns.ruleFor(context));
   if (shareWork) rules.push(new WorkSharing(context));

@@ -1,0 +1,117 @@
+import { originTopicOf } from "@pulsewire/protocol/internal";
+import type { Message } from "../../message.ts";
+import { type Call, isWaiting, type Job, receivedEntryOf } from "../jobs/job.ts";
+import { retriesKeepSlots } from "../plan/handling-plan.ts";
+import type { Phase, Rule, RuleContext } from "../rule.ts";
+
+/**
+ * A tenant may have this many times as many calls as there are free slots. So one alone gets 12 of 16 slots, and several
+ * slow ones still leave a slot for the others. Taking turns is not enough, because slow calls would fill every slot.
+ */
+const CALLS_PER_FREE_SLOT = 3;
+
+/** A tenant that has jobs in the scheduler. Its topic and its retry topic count together. */
+interface Tenant {
+  held: number;
+  running: number;
+}
+
+/** Shares a family's `concurrency` slots, and the room for waiting jobs, among its tenants. */
+export class FairSlots implements Rule {
+  readonly #context: RuleContext;
+  /** By the tenant's topic. */
+  readonly #tenants: Map<string, Tenant> = new Map();
+  /** The tenant's topic for each receiver queue. */
+  readonly #origins: WeakMap<object, string> = new WeakMap();
+  /** The jobs that were taken earlier, such as retries in process, and found their tenant without a slot. */
+  readonly #kept: Map<Tenant, Job[]> = new Map();
+
+  constructor(context: RuleContext) {
+    this.#context = context;
+  }
+
+  mayTake(next: Message<unknown>): boolean {
+    const tenant = this.#tenants.get(this.#originOf(next));
+    if (tenant === undefined) return true;
+    const { plan, workload } = this.#context;
+    const { held, limits, slots, outageSinceMs } = workload;
+    // Otherwise the retries of a tenant that fails quickly would use up the limit for everyone.
+    if (tenant.held > tenant.running && limits.areHalfUsed) return false;
+    if (!retriesKeepSlots(plan) || outageSinceMs !== undefined) return this.#hasSlot(tenant);
+    return tenant.held < CALLS_PER_FREE_SLOT * (slots.limit - held.count + slots.released);
+  }
+
+  keeps(job: Job): boolean {
+    const tenant = this.#tenantOf(job);
+    if (this.#context.workload.drain !== undefined || (!this.#kept.has(tenant) && this.#hasSlot(tenant))) return false;
+    const kept = this.#kept.get(tenant);
+    if (kept === undefined) this.#kept.set(tenant, [job]);
+    else kept.push(job);
+    return true;
+  }
+
+  onAdvance(): void {
+    for (const [tenant, kept] of [...this.#kept]) {
+      if (!this.#hasSlot(tenant)) continue;
+      // The tenant goes to the back, so that tenants take turns.
+      this.#kept.delete(tenant);
+      const jobs = kept.splice(0, kept.findIndex(isWaiting) + 1 || kept.length);
+      if (kept.length > 0) this.#kept.set(tenant, kept);
+      this.#context.commands.handBack(this, jobs);
+    }
+  }
+
+  onPhase(phase: Phase): void {
+    if (phase !== "draining") return;
+    const jobs = [...this.#kept.values()].flat();
+    this.#kept.clear();
+    if (jobs.length > 0) this.#context.commands.handBack(this, jobs);
+  }
+
+  onTaken(job: Job): void {
+    this.#tenantOf(job).held += 1;
+  }
+
+  onCallStarted({ jobs }: Call): void {
+    this.#tenantOf(jobs[0]).running += 1;
+  }
+
+  onCallEnded({ jobs }: Call): void {
+    this.#tenantOf(jobs[0]).running -= 1;
+  }
+
+  onReleased(job: Job): void {
+    if (--this.#tenantOf(job).held === 0) this.#tenants.delete(this.#originOf(job.received));
+  }
+
+  /** Counts the ready calls as running, because they start before any other. */
+  #hasSlot(tenant: Tenant): boolean {
+    const { ready, slots } = this.#context.workload;
+    let calls = tenant.running;
+    for (let index = 0; index < ready.length; index++) {
+      const job = ready.at(index)?.[0];
+      if (job !== undefined && this.#tenants.get(this.#originOf(job.received)) === tenant) calls += 1;
+    }
+    return calls < CALLS_PER_FREE_SLOT * (slots.free - ready.length);
+  }
+
+  #tenantOf({ received }: Job): Tenant {
+    const origin = this.#originOf(received);
+    let tenant = this.#tenants.get(origin);
+    if (tenant === undefined) {
+      tenant = { held: 0, running: 0 };
+      this.#tenants.set(origin, tenant);
+    }
+    return tenant;
+  }
+
+  #originOf(message: Message<unknown>): string {
+    const { source } = receivedEntryOf(message);
+    let origin = this.#origins.get(source);
+    if (origin === undefined) {
+      origin = originTopicOf(source.topic, this.#context.plan.options.subscription);
+      this.#origins.set(source, origin);
+    }
+    return origin;
+  }
+}
