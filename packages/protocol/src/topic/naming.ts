@@ -127,6 +127,11 @@ export function parseMemberName(name: string): MemberName | undefined {
   return family === undefined ? undefined : { family, escapedId, suffix };
 }
 
+/** Returns the escaped id in the name of a member, or of one of its partitions. */
+export function escapedIdIn(name: string): string | undefined {
+  return /=([\w.:-]+)=(?:-partition-\d+)?$/.exec(name)?.[1];
+}
+
 /** Whether the names of members could be derived from this one, and told apart from it. */
 export function isFamilyName(name: string): boolean {
   return !/(?:=|-partition-)[^/]*$|-(?:DLQ|RETRY)$/.test(name);
