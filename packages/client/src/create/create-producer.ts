@@ -1,17 +1,20 @@
-import { isScalable } from "@pulsewire/protocol/internal";
+import { isScalable, parseMemberName } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { NotAllowedError } from "../errors.ts";
 import { withMissingGrant } from "../faults/missing-grant.ts";
 import { PartitionProducer } from "../producer/partition-producer.ts";
 import { PartitionedProducer } from "../producer/partitioned-producer.ts";
 import type { ProducerSettings, ResolvedProducerOptions } from "../producer/producer-options.ts";
-import type { SendTarget, TargetSettings } from "../producer/send-target.ts";
+import type { ClassicTarget, TargetSettings } from "../producer/send-target.ts";
+import { FamilyProducer } from "../producer/tenants/family-producer.ts";
+import { type ConnectTarget, connectsOnDemand, MemberProducer } from "../producer/tenants/member-producer.ts";
 import { TopicProducer } from "../producer/topic-producer.ts";
 import { ScalableProducer } from "../scalable/scalable-producer.ts";
 import { withProducerSchema } from "../schema/prepare-schema.ts";
 import { LayoutWatch } from "../topics/layout-watch.ts";
 import { countPartitions, parseTopic } from "../topics/topic-partitions.ts";
 import { hasCode } from "../util/has-code.ts";
+import { checkPlainTopic } from "./check-plain-topic.ts";
 
 /** The objects of an idle producer of one partition. */
 const PRODUCER_BYTES = 7 * 1024;
@@ -22,19 +25,27 @@ export async function createProducer<T>(
   context: ClientContext,
   signal?: AbortSignal,
 ): Promise<TopicProducer<T>> {
+  if (given.tenancy !== undefined || connectsOnDemand(given)) return createTenantProducer(given, context, signal);
   try {
     return await (isScalable(given.topic) ? createScalableProducer : createClassicProducer)(given, context, signal);
   } catch (error) {
-    throw withMissingGrant(withMissingSubscription(error, given), grantOf(given));
+    throw explained(error, given);
   }
 }
 
+function explained(error: unknown, options: ProducerSettings): unknown {
+  return withMissingGrant(withMissingSubscription(error, options), grantOf(options));
+}
+
 /** The broker's refusal does not name the subscription, and a dead letter producer has one by default. */
-function withMissingSubscription(error: unknown, { initialSubscriptionName }: ProducerSettings): unknown {
+function withMissingSubscription(error: unknown, { initialSubscriptionName, tenancy }: ProducerSettings): unknown {
   if (!hasCode(error, "NOT_ALLOWED") || !error.message.includes("initial subscription")) return error;
   const { message, topic, producerName, serverError, serverMessage } = error;
   const context = { topic, producerName, serverError, serverMessage, cause: error };
-  const advice = `create the subscription "${initialSubscriptionName}" on that topic, or set initialSubscriptionName to one that exists`;
+  const advice =
+    tenancy === undefined
+      ? `create the subscription "${initialSubscriptionName}" on that topic, or set initialSubscriptionName to one that exists`
+      : `topicPer creates "${initialSubscriptionName}" with each topic, so allow automatic subscription creation in the namespace`;
   return new NotAllowedError(`${message}; ${advice}`, context);
 }
 
@@ -50,17 +61,50 @@ async function createClassicProducer<T>(
   context: ClientContext,
   signal: AbortSignal | undefined,
 ): Promise<TopicProducer<T>> {
-  const name = parseTopic(given.topic);
-  const topic = name.toString();
+  const topic = parseTopic(given.topic).toString();
   // Without this lookup, the broker would treat a partitioned topic as a plain topic that no consumer reads.
   const partitions = await countPartitions(topic, context, { signal });
   given.memoryAccount?.addFixed(Math.max(1, partitions) * PRODUCER_BYTES);
   const options = await withProducerSchema({ ...given, topic }, context, signal);
-  const createTarget = (settings: TargetSettings<T>): SendTarget =>
-    partitions === 0
-      ? new PartitionProducer(settings, name.partitionIndex)
-      : new PartitionedProducer(settings, partitions);
-  return TopicProducer.open(options, context, createTarget, signal);
+  return TopicProducer.open(options, context, (settings) => classicTarget(settings, partitions), signal);
+}
+
+function classicTarget<T>(settings: TargetSettings<T>, partitions: number): ClassicTarget {
+  if (partitions > 0) return new PartitionedProducer(settings, partitions);
+  return new PartitionProducer(settings, parseTopic(settings.options.topic).partitionIndex);
+}
+
+/** Serves a whole family, a member, or a member's retry or dead letter topic. */
+async function createTenantProducer<T>(
+  given: ResolvedProducerOptions<T>,
+  context: ClientContext,
+  signal: AbortSignal | undefined,
+): Promise<TopicProducer<T>> {
+  const topic = parseTopic(given.topic).toString();
+  const tenancy = given.tenancy && { ...given.tenancy, family: given.tenancy.family?.named(topic) };
+  if (tenancy !== undefined) {
+    const plain = { ...given, topic: parseMemberName(topic)?.family ?? topic };
+    const create: typeof createProducer<T> = (options, own, until) =>
+      createClassicProducer(options, own, until).catch((error: unknown) => Promise.reject(explained(error, plain)));
+    await checkPlainTopic(plain, tenancy.parts, context, create, signal);
+  }
+  let { memoryAccount } = given;
+  const connect: ConnectTarget<T> = async (settings, until) => {
+    try {
+      const partitions = await countPartitions(settings.options.topic, context, { signal: until });
+      memoryAccount?.addFixed(Math.max(1, partitions) * PRODUCER_BYTES);
+      // A later target replaces this one.
+      memoryAccount = undefined;
+      const target = classicTarget(settings, partitions);
+      await target.open(until);
+      return target;
+    } catch (error) {
+      throw explained(error, settings.options);
+    }
+  };
+  const Target = tenancy?.family === undefined ? MemberProducer : FamilyProducer;
+  const options = await withProducerSchema({ ...given, topic, tenancy }, context, signal);
+  return TopicProducer.open(options, context, (settings) => new Target(settings, connect), signal);
 }
 
 async function createScalableProducer<T>(

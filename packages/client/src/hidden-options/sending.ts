@@ -1,14 +1,18 @@
 // Options and message fields that Pulsewire's own code adds to the public ones when it sends. Symbols keep them out of the
 // public types, and survive a spread. The keys are registered, because another copy of a package may set them.
 import type { DefinitionParts } from "@pulsewire/protocol/internal";
+import type { TopicFamily } from "@pulsewire/protocol/topics";
 import type { MemoryAccount } from "../util/memory-budget.ts";
 
 export const CPP_BATCHING: unique symbol = Symbol.for("pulsewire.usesCppBatching");
 export const DEFINITION: unique symbol = Symbol.for("pulsewire.producerDefinition");
 export const ENCODED: unique symbol = Symbol.for("pulsewire.encoded");
+export const MEMBER: unique symbol = Symbol.for("pulsewire.member");
 export const MEMORY_ACCOUNT: unique symbol = Symbol.for("pulsewire.memoryAccount");
 export const OPENS_PARTLY: unique symbol = Symbol.for("pulsewire.opensPartly");
+export const ROUTED: unique symbol = Symbol.for("pulsewire.routed");
 export const SPREADS_REQUESTS: unique symbol = Symbol.for("pulsewire.spreadsRequests");
+export const TENANCY: unique symbol = Symbol.for("pulsewire.tenancy");
 export const UNBATCHED: unique symbol = Symbol.for("pulsewire.unbatched");
 export const WHILE_DISCONNECTED: unique symbol = Symbol.for("pulsewire.whileDisconnected");
 export const WINDOW_BYTES: unique symbol = Symbol.for("pulsewire.windowBytes");
@@ -27,8 +31,16 @@ export interface HiddenProducerOptions {
   readonly [OPENS_PARTLY]?: true;
   /** Honours {@link UNBATCHED}. Set for callers and the NestJS proxy, unless the application has a batching option. */
   readonly [SPREADS_REQUESTS]?: true;
+  /** Marks the producer of a family or of a member. Set by `tenantOptions()`. */
+  readonly [TENANCY]?: Tenancy;
   /** Limits the bytes that are written and have no receipt yet. Set by `withPacing()`, for unstored requests and replies. */
   readonly [WINDOW_BYTES]?: number;
+}
+
+export interface Tenancy {
+  readonly parts: DefinitionParts;
+  /** Undefined for one member. */
+  readonly family: TopicFamily | undefined;
 }
 
 export interface HiddenSendOptions {
@@ -42,6 +54,10 @@ export interface HiddenSendOptions {
 export interface HiddenMessageFields<T> {
   /** Saves the producer from validating the value again. Set by Express, and by a producer that has a definition. */
   readonly [ENCODED]?: EncodedValue<T> | undefined;
+  /** The full name of the tenant's topic. Set by a family's producer. */
+  readonly [MEMBER]?: string | undefined;
+  /** Receives the topic that a family's producer chooses. Set by the NestJS proxy, for its receipts. */
+  readonly [ROUTED]?: { topic: string };
   /** Keeps a request out of batches. Set by `RequestSender`. */
   [UNBATCHED]?: boolean;
 }

@@ -1,32 +1,35 @@
+import { checkTenant, type ValidatingEncode } from "@pulsewire/protocol/internal";
 import { InvalidMessageError } from "../errors.ts";
-import { ENCODED } from "../hidden-options/sending.ts";
+import { ENCODED, MEMBER, type Tenancy } from "../hidden-options/sending.ts";
 import { groupOrderingKey, isKeyGroup, keyGroupsOn } from "../key-groups.ts";
 import { type EncodedMessage, encodedWith, toSchemaError } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 
 /**
- * Gives a message the key and the key group of its topic definition. The key comes from the validated value, and routers
- * and batchers need it, so the value is encoded here already.
+ * Gives a message the key, the key group and the tenant of its topic definition. They come from the validated value, and
+ * routers and batchers need them, so the value is encoded here already.
  *
  * @throws InvalidMessageError, SchemaSerializationError
  */
-export function withDefinedKey<T>(
-  message: EncodedMessage<T>,
-  { topic, definition, schema }: ResolvedProducerOptions<T>,
-): EncodedMessage<T> {
+export function withDefinedKey<T>(message: EncodedMessage<T>, options: ResolvedProducerOptions<T>): EncodedMessage<T> {
+  const { topic, definition, schema, tenancy } = options;
+  if (tenancy?.family !== undefined) checkFamilyMessage(message, topic);
   if (definition === undefined || message?.value === undefined) return message;
   if (message.value !== null && message.schema !== undefined && message.schema !== schema) {
     throw new InvalidMessageError("schema must be omitted, because the topic definition sets it");
   }
+  let output: unknown = message.value;
+  if (tenancy !== undefined && output !== null) ({ message, output } = withTenant(message, tenancy, options));
   if (definition.encodeWithKey === undefined) return message;
   // In a class, these may be getters, which spreading skips.
   const { value, properties, eventTime } = message;
   let encoded = value === null ? undefined : encodedWith(schema, message);
-  const hasOtherKey = message.key !== undefined && message.key !== encoded?.key;
+  // withTenant() encodes without a key.
+  const hasOtherKey = message.key === undefined ? tenancy !== undefined : message.key !== encoded?.key;
   if (value !== null && (encoded === undefined || hasOtherKey)) {
     try {
       const known = encoded?.payload;
-      const { payload, key } = definition.encodeWithKey(known ? { encode: () => known } : schema, value, message.key);
+      const { payload, key } = definition.encodeWithKey(known ? { encode: () => known } : schema, output, message.key);
       encoded = { schema, value, payload, key };
     } catch (error) {
       throw toSchemaError(error);
@@ -35,6 +38,39 @@ export function withDefinedKey<T>(
   const { key } = encoded ?? message;
   const orderingKey = orderingKeyOf(key, message.orderingKey, keyGroupsOn(topic, definition));
   return { ...message, value, properties, eventTime, orderingKey, key, [ENCODED]: encoded };
+}
+
+function checkFamilyMessage<T>(message: EncodedMessage<T>, topic: string): void {
+  if ((message?.value ?? null) === null) {
+    const problem = "a message to a whole family needs a value, which chooses its tenant";
+    throw new InvalidMessageError(`${problem}; send null with a producer of for(id)`, { topic });
+  }
+  if (message.sequenceId === undefined) return;
+  const problem = "sequenceId must be omitted for a whole family, because each tenant's topic has its own sequence";
+  throw new InvalidMessageError(`${problem}; use idempotencyKey, or a producer of for(id)`, { topic });
+}
+
+/** Chooses the member of a family, or checks that the value belongs to this one. Also returns the validated value. */
+function withTenant<T>(
+  message: EncodedMessage<T>,
+  { parts, family }: Tenancy,
+  { topic, schema }: ResolvedProducerOptions<T>,
+): { readonly message: EncodedMessage<T>; readonly output: unknown } {
+  // In a class, these may be getters, which spreading skips.
+  const { value, key, properties, eventTime } = message;
+  try {
+    const known = encodedWith(schema, message);
+    const validated = known ? undefined : (schema.encode as ValidatingEncode).withOutput?.(value);
+    const output = validated ? validated.output : value;
+    // A schema without a validator must refuse a value before `of` reads it.
+    const payload = (known ?? validated)?.payload ?? (schema.split ? undefined : schema.encode(value as T));
+    checkTenant(parts, topic, output);
+    const member = parts.topicPer && family?.for(parts.topicPer.of(output)).name;
+    const result = payload && { schema, value: value as T, payload, key: known?.key };
+    return { message: { ...message, value, key, properties, eventTime, [ENCODED]: result, [MEMBER]: member }, output };
+  } catch (error) {
+    throw toSchemaError(error);
+  }
 }
 
 function orderingKeyOf(key: unknown, given: Uint8Array | undefined, keyGroups: number): Uint8Array | undefined {

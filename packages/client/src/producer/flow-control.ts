@@ -10,6 +10,9 @@ import { oldestOf } from "./send-timer.ts";
 /** A blocked message, or a flush marker that must follow the messages before it. */
 type Waiting = OutgoingMessage | (() => void);
 
+/** A tenant may hold this many times the free memory, so a lone one gets three quarters of the limit. */
+const SHARE_OF_FREE = 3;
+
 const isHalfOf = (limit: number, used: number): boolean => limit > 0 && 2 * used >= limit;
 
 /**
@@ -21,6 +24,8 @@ const isHalfOf = (limit: number, used: number): boolean => limit > 0 && 2 * used
 export class FlowControl {
   /** Called when a blocked message has been accepted. It must not send. */
   onAccepted: (() => void) | undefined = undefined;
+  /** Set for a tenant's topic. If it is stuck, it must not take all of the memory that the other tenants need. */
+  leavesMemory = false;
   readonly #memory: Limiter;
   readonly #onUnblocked: (message: OutgoingMessage) => void;
   readonly #onFlushBlocked: () => void;
@@ -90,6 +95,10 @@ export class FlowControl {
 
   /** Creates the error for a non-blocking send that exceeds a limit. */
   fullError(context: PulsarErrorContext): ProducerQueueIsFullError | MemoryBufferIsFullError {
+    if (this.#hasItsShare()) {
+      const share = `${this.#pendingBytes} bytes, which is their tenant's share of the client's memory limit`;
+      return new MemoryBufferIsFullError(`pending messages hold ${share}`, context);
+    }
     if (!this.#hasSlot()) {
       return new ProducerQueueIsFullError(
         `the producer queue is full: ${this.#pendingMessages} messages are pending`,
@@ -172,7 +181,14 @@ export class FlowControl {
 
   #hasSlot(): boolean {
     const maxPendingMessages = this.#maxPendingMessages;
-    return maxPendingMessages === 0 || this.#pendingMessages < maxPendingMessages;
+    return (maxPendingMessages === 0 || this.#pendingMessages < maxPendingMessages) && !this.#hasItsShare();
+  }
+
+  /** Only true while messages are pending, so their release ends the wait. */
+  #hasItsShare(): boolean {
+    if (!this.leavesMemory || this.#pendingBytes === 0) return false;
+    const { limit, used } = this.#memory;
+    return limit > 0 && this.#pendingBytes >= SHARE_OF_FREE * (limit - used);
   }
 
   #drain(): void {

@@ -23,7 +23,11 @@ import type { PayloadCheck } from "../schema/schema-adapter.ts";
 import type { SchemaTarget } from "../schema/topic-versions.ts";
 import { Session } from "../session/session.ts";
 import type { AttachAttempt, Attachment } from "../session/session-types.ts";
-import { type ProducerStatistics, ProducerStatisticsRecorder } from "../statistics/producer-statistics.ts";
+import {
+  type ProducerQueue,
+  type ProducerStatistics,
+  ProducerStatisticsRecorder,
+} from "../statistics/producer-statistics.ts";
 import { MANAGED } from "../topics/layout.ts";
 import { addMigrationHint } from "../topics/migration-hint.ts";
 import { type TransactionWork, workOf } from "../transaction/transaction-work.ts";
@@ -34,7 +38,7 @@ import { isSendObserved, observeSend, prepareMessage } from "./prepare-send.ts";
 import { SendFrameEncoder } from "./send-frame.ts";
 import { SendPipeline } from "./send-pipeline.ts";
 import { promiseOf, rejectEarly } from "./send-result.ts";
-import type { SendTarget, TargetSettings } from "./send-target.ts";
+import type { ClassicTarget, EncodedSend, TargetSettings } from "./send-target.ts";
 import { SendTimer } from "./send-timer.ts";
 import { TransactionalSends } from "./transactional-sends.ts";
 
@@ -46,7 +50,7 @@ const CAUSES_WHILE_CONNECTED =
  * Sends to one topic, partition or segment. It passes messages to its {@link SendPipeline}, and registers with the broker
  * whenever its {@link Session} connects.
  */
-export class PartitionProducer<T> implements SendTarget, Attachment {
+export class PartitionProducer<T> implements ClassicTarget, Attachment {
   readonly topic: string;
   readonly recorder: ProducerStatisticsRecorder;
   readonly #settings: TargetSettings<T>;
@@ -72,7 +76,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
   constructor(
     settings: TargetSettings<T>,
     partitionIndex: number,
-    recorder: ProducerStatisticsRecorder = new ProducerStatisticsRecorder(settings.context.clock),
+    recorder: ProducerStatisticsRecorder = settings.recorder ?? new ProducerStatisticsRecorder(settings.context.clock),
   ) {
     const { options, context, codec } = settings;
     this.topic = options.topic;
@@ -98,6 +102,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
       settings.history,
     );
     this.#pipeline.flowControl.onAccepted = settings.onRoom;
+    this.#pipeline.flowControl.leavesMemory = options.tenancy !== undefined;
   }
 
   /** Messages sent in the meantime are held. Rejects like Session.open. */
@@ -143,13 +148,18 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     return toBigInt(this.#pipeline.sequenceIds.lastConfirmed);
   }
 
-  statistics(): ProducerStatistics {
+  get queue(): ProducerQueue {
     const { pendingMessages, pendingBytes, waitingMessages } = this.#pipeline.flowControl;
-    return this.recorder.snapshot({
-      pendingMessages,
-      pendingBytes,
-      waitingMessages: waitingMessages + this.#gate.size,
-    });
+    return { pendingMessages, pendingBytes, waitingMessages: waitingMessages + this.#gate.size };
+  }
+
+  get isEmpty(): boolean {
+    const { pendingMessages, waitingMessages } = this.queue;
+    return pendingMessages + waitingMessages === 0 && this.#transactionalSends?.isHolding !== true;
+  }
+
+  statistics(): ProducerStatistics {
+    return this.recorder.snapshot(this.queue);
   }
 
   restartStatistics(): void {
@@ -186,13 +196,19 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     }
     outgoing.resolve = resolve;
     outgoing.reject = reject;
-    if (options === undefined) {
-      this.#pipeline.submit(outgoing);
-      return;
-    }
+    if (options === undefined) this.#pipeline.submit(outgoing);
+    else this.#passGate(outgoing, options, undefined);
+  }
+
+  sendEncoded({ outgoing, options, sent }: EncodedSend): void {
+    if (this.#stopped === undefined) this.#passGate(outgoing, options, sent);
+    else outgoing.reject(this.#stopped.error);
+  }
+
+  #passGate(outgoing: OutgoingMessage, options: EncodedSend["options"], sent: EncodedSend["sent"]): void {
     const onWait = options[WHILE_DISCONNECTED];
-    if (onWait === undefined || !this.#gate.isClosed) this.submit(outgoing, options);
-    else this.#gate.wait(outgoing, onWait, () => this.submit(outgoing, options));
+    if (onWait === undefined || !this.#gate.isClosed) this.submit(outgoing, options, sent);
+    else this.#gate.wait(outgoing, onWait, () => this.submit(outgoing, options, sent));
   }
 
   /**
@@ -385,6 +401,7 @@ export class PartitionProducer<T> implements SendTarget, Attachment {
     if (error.serverError !== "ProducerBlockedQuotaExceededException") return;
     this.#reportQueueFailure(error);
     this.#pipeline.failPending(error);
+    this.#settings.onQuotaExceeded?.(error);
   }
 
   /** An empty queue leaves no gap. */

@@ -4,9 +4,11 @@ import { reportIfRefused } from "../faults/background-faults.ts";
 import { isTransient } from "../faults/encryption-refusal.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import {
+  type ProducerQueue,
   type ProducerStatistics,
   type ProducerStatisticsRecorder,
   sumProducerStatistics,
+  sumQueues,
 } from "../statistics/producer-statistics.ts";
 import { PartitionUpdates } from "../topics/partition-updates.ts";
 import { hasCode } from "../util/has-code.ts";
@@ -19,13 +21,13 @@ import { PartitionProducer } from "./partition-producer.ts";
 import { isSendObserved, observeSend } from "./prepare-send.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
 import { rejectEarly, type SendResult } from "./send-result.ts";
-import type { SendTarget, TargetSettings } from "./send-target.ts";
+import type { ClassicTarget, EncodedSend, TargetSettings } from "./send-target.ts";
 
 /**
  * Routes messages to one {@link PartitionProducer} per partition, each with its own session, queue and sequence ids. It
  * buffers nothing, so each partition publishes in call order.
  */
-export class PartitionedProducer<T> implements SendTarget {
+export class PartitionedProducer<T> implements ClassicTarget {
   readonly #settings: TargetSettings<T>;
   readonly #options: ResolvedProducerOptions<T>;
   readonly #initialCount: number;
@@ -84,6 +86,14 @@ export class PartitionedProducer<T> implements SendTarget {
     return this.#latest?.isBlocked === true;
   }
 
+  get queue(): ProducerQueue {
+    return sumQueues(this.#partitions.values());
+  }
+
+  get isEmpty(): boolean {
+    return !this.#hasPartition(({ isEmpty }) => !isEmpty);
+  }
+
   statistics(): ProducerStatistics {
     const all = this.#producers;
     return sumProducerStatistics(
@@ -102,24 +112,34 @@ export class PartitionedProducer<T> implements SendTarget {
     resolve: SendResolve,
     reject: SendReject,
   ): void {
+    const producer = this.#route(withKey, message);
+    if (producer instanceof PartitionProducer) producer.send(message, options, resolve, reject);
+    else this.#rejectUnrouted(producer, message, options, { resolve, reject });
+  }
+
+  sendEncoded(send: EncodedSend): void {
+    // It already has the key that its schema derives.
+    const producer = this.#route((message) => message, send.routed);
+    if (producer instanceof PartitionProducer) producer.sendEncoded(send);
+    else send.outgoing.reject(producer);
+  }
+
+  #route<V>(toRouted: typeof withKey, message: ProducerMessage<V>): PartitionProducer<T> | InvalidMessageError {
     let partition: number;
     try {
-      partition = this.#router(withKey(message, this.#options.schema) as ProducerMessage<T>, this.#topicMetadata);
+      partition = this.#router(toRouted(message, this.#options.schema) as ProducerMessage<T>, this.#topicMetadata);
     } catch (cause) {
-      this.#rejectUnrouted(this.#routingError("the router failed", cause), message, options, { resolve, reject });
-      return;
+      return this.#routingError("the router failed", cause);
     }
     const producer = this.#producerOf(partition);
     if (producer === undefined) {
       const { numPartitions } = this.#topicMetadata;
-      const error = this.#routingError(
+      return this.#routingError(
         `the router returned invalid partition ${partition} for a topic with ${numPartitions} partitions`,
       );
-      this.#rejectUnrouted(error, message, options, { resolve, reject });
-      return;
     }
     this.#latest = producer;
-    producer.send(message, options, resolve, reject);
+    return producer;
   }
 
   /** No partition sees this message, so its diagnostics are published here. */

@@ -75,6 +75,10 @@ export class TransactionalSends {
     );
   }
 
+  get isHolding(): boolean {
+    return this.#held.size > 0;
+  }
+
   /** The `send()` time of the oldest held message, or Infinity. */
   get oldestMs(): number {
     return oldestOf([...this.#held.values()].flatMap(({ messages }) => [...messages]));

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import {
   type AnyDefinition,
   type DefinitionParts,
+  escapedIdIn,
   partsOf,
   systemClock,
   type Timer,
@@ -11,6 +12,7 @@ import { AlreadyClosedError } from "../errors.ts";
 import { OPENS_PARTLY } from "../hidden-options/sending.ts";
 import type { Producer } from "../producer/producer.ts";
 import { isExclusive, NOT_EXCLUSIVE, type ProducerOptions } from "../producer/producer-options.ts";
+import { MEMBER_IDLE_MS } from "../producer/tenants/member-producer.ts";
 import { inRootContext } from "../util/root-context.ts";
 
 /** The part of a client that attaches producers and consumers. */
@@ -32,6 +34,8 @@ const definitionIds: WeakMap<DefinitionParts, string> = new WeakMap();
 
 interface Entry {
   readonly topic: string;
+  /** Set if it closes after this long without use. */
+  readonly idleMs: number | undefined;
   readonly created: Promise<Producer<unknown>>;
   /** Undefined until created. */
   producer: Producer<unknown> | undefined;
@@ -44,14 +48,19 @@ interface Entry {
   usedAtMs: number;
 }
 
-/** An LRU cache with one lazily created producer per destination. A producer that is in use is never evicted. */
+/**
+ * An LRU cache with one lazily created producer per destination. A producer that is in use is never evicted.
+ *
+ * The producers of tenants' topics only close when idle, because busy tenants would evict each other on every send.
+ */
 export class Producers {
   readonly #client: Pick<Attacher, "createProducer">;
   readonly #max: number;
   readonly #settingsOf: SettingsOf;
   readonly #idleMs: number | undefined;
-  /** Most recently used last. */
   readonly #entries: Map<string, Entry> = new Map();
+  /** The keys of the entries that count towards the maximum, most recently used last. */
+  readonly #evictable: Set<string> = new Set();
   readonly #closing: AbortController = new AbortController();
   #idleTimer: Timer | undefined;
 
@@ -82,9 +91,9 @@ export class Producers {
     } finally {
       entry.users -= 1;
       this.#closeUnused();
-      if (this.#idleMs !== undefined) {
+      if (entry.idleMs !== undefined) {
         entry.usedAtMs = systemClock.monotonicNow();
-        if (this.#idleTimer === undefined) this.#closeIdle(this.#idleMs);
+        if (this.#idleTimer === undefined) this.#closeIdle();
       }
     }
   }
@@ -129,13 +138,15 @@ export class Producers {
     systemClock.clearTimeout(this.#idleTimer);
     const entries = [...this.#entries.values()];
     this.#entries.clear();
+    this.#evictable.clear();
     await Promise.all(entries.map(closeQuietly));
   }
 
   #entry(to: Destination): Entry {
     const key = keyOf(to);
     const known = this.#entries.get(key);
-    this.#entries.delete(key);
+    this.#evictable.delete(key);
+    if (!isMember(to)) this.#evictable.add(key);
     // A new producer may succeed, e.g. after the topic was deleted.
     const isUnusable = known?.producer !== undefined && hasEnded(known.producer);
     const entry = known === undefined || isUnusable ? this.#create(key, to) : known;
@@ -143,48 +154,69 @@ export class Producers {
     return entry;
   }
 
-  #create(key: string, { topic, definition }: Destination): Entry {
+  #create(key: string, to: Destination): Entry {
+    const { topic, definition } = to;
     // A lost partition must only fail its own keys, also on the first call.
     const settings = { ...this.#settingsOf(topic, definition), [OPENS_PARTLY]: true };
     const { signal } = this.#closing;
     // The producer outlives the call that first needs it.
     const created = inRootContext(() => this.#client.createProducer({ ...settings, topic }, { signal }));
-    const entry: Entry = { topic, created, producer: undefined, ready: created, blockers: 0, users: 0, usedAtMs: 0 };
+    const idleMs = this.#idleMs ?? (isMember(to) ? MEMBER_IDLE_MS : undefined);
+    const entry: Entry = {
+      topic,
+      idleMs,
+      created,
+      producer: undefined,
+      ready: created,
+      blockers: 0,
+      users: 0,
+      usedAtMs: 0,
+    };
     created.then(
       (producer) => {
         entry.producer = producer;
       },
       () => {
-        if (this.#entries.get(key) === entry) this.#entries.delete(key);
+        if (this.#entries.get(key) === entry) this.#forget(key);
       },
     );
     return entry;
   }
 
   #closeUnused(): void {
-    if (this.#entries.size <= this.#max) return;
-    for (const [key, entry] of this.#entries) {
-      if (entry.users > 0) continue;
-      this.#entries.delete(key);
+    if (this.#evictable.size <= this.#max) return;
+    for (const key of this.#evictable) {
+      const entry = this.#entries.get(key);
+      if (entry === undefined || entry.users > 0) continue;
+      this.#forget(key);
       void closeQuietly(entry);
       return;
     }
   }
 
+  #forget(key: string): boolean {
+    this.#evictable.delete(key);
+    return this.#entries.delete(key);
+  }
+
   /** Closes the idle producers, and runs again when the next one is due. */
-  #closeIdle(idleMs: number): void {
+  #closeIdle(): void {
     const nowMs = systemClock.monotonicNow();
     let nextMs = Number.POSITIVE_INFINITY;
     for (const [key, entry] of this.#entries) {
-      if (entry.users > 0) continue;
-      const remainingMs = entry.usedAtMs + idleMs - nowMs;
+      if (entry.users > 0 || entry.idleMs === undefined) continue;
+      const remainingMs = entry.usedAtMs + entry.idleMs - nowMs;
       if (remainingMs > 0) nextMs = Math.min(nextMs, remainingMs);
-      else if (this.#entries.delete(key)) void closeQuietly(entry);
+      else if (this.#forget(key)) void closeQuietly(entry);
     }
     this.#idleTimer = Number.isFinite(nextMs)
-      ? inRootContext(() => systemClock.setTimeout(() => this.#closeIdle(idleMs), nextMs))
+      ? inRootContext(() => systemClock.setTimeout(() => this.#closeIdle(), nextMs))
       : undefined;
   }
+}
+
+function isMember({ topic, definition }: Destination): boolean {
+  return partsOf(definition)?.topicPer !== undefined && escapedIdIn(topic) !== undefined;
 }
 
 function keyOf({ topic, definition }: Destination): string {

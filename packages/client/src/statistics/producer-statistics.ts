@@ -31,14 +31,24 @@ export interface ProducerStatistics {
   readonly pendingQueueBytes: number;
   /** `send()` calls waiting for queue space. */
   readonly waitingMessages: number;
-  /** Statistics for each partition, by full name. Empty for a non-partitioned topic. */
+  /** Statistics for each partition, by full name. Empty for a non-partitioned topic, and with `topicPer`. */
   readonly partitions: ReadonlyMap<string, ProducerStatistics>;
 }
 
-interface ProducerQueue {
+export interface ProducerQueue {
   readonly pendingMessages: number;
   readonly pendingBytes: number;
   readonly waitingMessages: number;
+}
+
+export function sumQueues(parts: Iterable<{ readonly queue: ProducerQueue }>): ProducerQueue {
+  const sum = { pendingMessages: 0, pendingBytes: 0, waitingMessages: 0 };
+  for (const { queue } of parts) {
+    sum.pendingMessages += queue.pendingMessages;
+    sum.pendingBytes += queue.pendingBytes;
+    sum.waitingMessages += queue.waitingMessages;
+  }
+  return sum;
 }
 
 /** Keeps a producer's running totals and builds its statistics from them. */

@@ -1,4 +1,4 @@
-import { MEMORY_ACCOUNT, OPENS_PARTLY, placeholderEncryption } from "@pulsewire/client/internal";
+import { MEMORY_ACCOUNT, OPENS_PARTLY, placeholderEncryption, tenantOptions } from "@pulsewire/client/internal";
 import { parseEncryptionKeys } from "@pulsewire/protocol/internal";
 import { parseProducerParameters } from "@pulsewire/protocol/websocket";
 import { checkDefinedProducer, definedProducerOptions } from "../topics/defined-producer.ts";
@@ -56,7 +56,10 @@ export async function openProducer(
     ...(isEncrypted ? placeholderEncryption() : {}),
   };
   const defined = definition && definedProducerOptions(options, definition);
-  const producer = await client.createProducer({ ...options, ...defined }, { signal });
+  const tenant = definition && tenantOptions({ topic }, definition);
+  // A tenant's producer takes no initial id. If the caller has one, the handler numbers each message itself.
+  const member = tenant?.initialSubscriptionName === undefined ? {} : { ...tenant, initialSequenceId: undefined };
+  const producer = await client.createProducer({ ...options, ...defined, ...member }, { signal });
   const wrappedKeys = isEncrypted ? toDataKeys(encryption.keys) : undefined;
   return new ProducerHandler({
     producer,

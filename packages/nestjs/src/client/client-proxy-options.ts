@@ -14,9 +14,11 @@ import {
 } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
+  escapedIdIn,
   isDefinition,
   isRecord,
   isString,
+  parseMemberName,
   type Resolved,
   topicNameOf,
   withDomain,
@@ -75,10 +77,13 @@ export interface PulsarClientProxyOptions<Topic = string> {
   /**
    * Per-topic producer overrides, keyed by pattern or by a definition's name: `[orders.name]`. A definition cannot be
    * combined with a `schema` here, but replaces the `schema` in `producer`. Its `hashingScheme` likewise refuses
-   * another one here, and replaces the one in `producer`.
+   * another one here, and replaces the one in `producer`. A family's entry also applies to its members.
    */
   readonly producers?: Readonly<Record<string, ProducerSettings>> | undefined;
-  /** Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. */
+  /**
+   * Maximum cached producers. The least recently used one is closed first. Default 1000, minimum 1. The producers of
+   * tenants' topics don't count, and close when they are idle.
+   */
   readonly maxProducers?: number | undefined;
   /**
    * The topic for replies. Set it if the cluster creates no topics, or grants by topic. All replicas of a service can
@@ -143,7 +148,9 @@ export function resolveProxyOptions(options: PulsarClientProxyOptions<string | A
   const byTopic = new Map(Object.entries(producers).map(([pattern, own]) => [topicOfPattern(pattern, namespace), own]));
   const byUnstoredTopic = new Map([...byTopic].map(([topic, own]) => [withDomain("non-persistent", topic), own]));
   const overridesOf = (topic: string, definition?: AnyDefinition): ProducerSettings | undefined =>
-    byTopic.get(topic) ?? (isUnstored(definition, storeRequests) ? byUnstoredTopic.get(topic) : undefined);
+    byTopic.get(topic) ??
+    (escapedIdIn(topic) === undefined ? undefined : byTopic.get(parseMemberName(topic)?.family ?? topic)) ??
+    (isUnstored(definition, storeRequests) ? byUnstoredTopic.get(topic) : undefined);
   const settingsOf: SettingsOf = (topic, definition) => {
     // The schema for all producers is only a default.
     const shared = definition === undefined ? producer : { ...producer, schema: undefined };

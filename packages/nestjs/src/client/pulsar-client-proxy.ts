@@ -13,6 +13,7 @@ import {
   missingReplyOf,
   OperatorLog,
   RequestSender,
+  ROUTED,
   refusalOf,
   routeRequest,
 } from "@pulsewire/client/internal";
@@ -20,6 +21,7 @@ import {
   type AnyDefinition,
   formatValue,
   isDefinition,
+  isFamily,
   isIssuerOutage,
   partsOf,
   TOKEN_RETRY_MS,
@@ -59,6 +61,7 @@ const wanted: WeakMap<PulsarRecordOptions, "stream" | "last reply"> = new WeakMa
 
 /** The result of `emit()`, once the broker has stored the event. */
 export interface PulsarReceipt {
+  /** For a family, the tenant's topic. */
   readonly topic: string;
   readonly messageId: MessageId;
 }
@@ -335,7 +338,7 @@ export class PulsarClientProxy extends ClientProxy {
   }
 
   /**
-   * Publishes events to one topic in order. Emits their receipts once all are stored, or the first error. A batch that
+   * Publishes events to one topic, or to each one's tenant, in order. Emits their receipts once all are stored, or the first error. A batch that
    * exceeds the producer's queue may take longer than `sendTimeoutMs`, as long as the broker keeps storing its events.
    */
   emitBatch(pattern: unknown, events: readonly unknown[]): Observable<PulsarReceipt[]>;
@@ -383,7 +386,7 @@ export class PulsarClientProxy extends ClientProxy {
     await this.#batchTurn;
     const { client, events } = this.#opened();
     const messageId = await publishEvent(client, (transaction) => events.publish(to, message, transaction));
-    return { topic, messageId } as T;
+    return { topic: message[ROUTED]?.topic ?? topic, messageId } as T;
   }
 
   /** Like {@link dispatchEvent} for each event, with one call to the producer. Reports each failed event. */
@@ -425,9 +428,9 @@ export class PulsarClientProxy extends ClientProxy {
       results = messages.map(() => ({ status: "rejected", reason }));
     }
     for (const result of results) if (result.status === "rejected") this.#onSendError(pattern, result.reason);
-    return results.map((result) => {
+    return results.map((result, index) => {
       if (result.status === "rejected") throw result.reason;
-      return { topic: to.topic, messageId: result.value };
+      return { topic: messages[index]?.[ROUTED]?.topic ?? to.topic, messageId: result.value };
     });
   }
 
@@ -486,6 +489,7 @@ export class PulsarClientProxy extends ClientProxy {
       ...options,
       value: payload.value,
       properties: { ...metadataOf(packet), ...properties, ...payload.properties, ...own },
+      ...(isFamily(to.definition) && { [ROUTED]: { topic: to.topic } }),
     };
   }
 
