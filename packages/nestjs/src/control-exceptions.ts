@@ -1,5 +1,5 @@
 import { RpcException } from "@nestjs/microservices";
-import { type Control, controlOf, withControl } from "@pulsewire/client/internal";
+import { type Control, controlOf, pauseControl, withControl } from "@pulsewire/client/internal";
 
 /** Carries a `Control` through Nest's exception filters. The sender of a request sees the message. */
 abstract class ControlException extends RpcException {
@@ -19,6 +19,17 @@ export class PulsarRetriableException extends ControlException {
   /** @param delayMs retry delay. Defaults to the retry backoff. */
   constructor(message: string, delayMs?: number) {
     super(message, { kind: "retry", delayMs });
+  }
+}
+
+/**
+ * Throw to pause the message's topic on this instance, and then run the message again. Uses no attempt. If a request
+ * cannot wait that long, its caller gets this error at once, and nothing is paused.
+ */
+export class PulsarRateLimitedException extends ControlException {
+  /** @param delayMs the pause, which is kept between 100 ms and an hour. 5 seconds if missing, NaN, 0 or negative. */
+  constructor(reason: string, delayMs?: number) {
+    super(reason, pauseControl("PulsarRateLimitedException", delayMs));
   }
 }
 

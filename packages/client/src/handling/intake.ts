@@ -68,10 +68,11 @@ export class Intake {
 
   get #hasRoom(): boolean {
     const { batch } = this.#plan;
-    const { held, drain, ready, slots, outageSinceMs } = this.#workload;
+    const { held, drain, ready, slots, outageSinceMs, pausedJobs } = this.#workload;
     // In an outage, retries give up their slots, so that new messages can be tried.
     if (retriesKeepSlots(this.#plan) && outageSinceMs === undefined) {
-      if (held.count - slots.released - (drain?.unneededJobs ?? 0) >= activeMessagesOf(this.#plan)) return false;
+      if (held.count - pausedJobs - slots.released - (drain?.unneededJobs ?? 0) >= activeMessagesOf(this.#plan))
+        return false;
     }
     if (drain !== undefined) return drain.hasTime();
     return ready.length === 0 && (batch !== undefined || slots.hasFree);

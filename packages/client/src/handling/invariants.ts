@@ -30,6 +30,7 @@ export function brokenInvariantOf(workload: Workload): string | undefined {
   // The last jobs of a closed partition still count, but its entries are no longer listed.
   if (count > held.count) return `${count} jobs are held, but ${held.count} are counted`;
   if (held.count === 0 && held.bytes !== 0) return `no job is held, but ${held.bytes} bytes are counted`;
+  if (held.count === 0 && workload.pausedJobs !== 0) return `no job is held, but ${workload.pausedJobs} are paused`;
   if (lanes.queued < 0 || lanes.queued > held.count) return `${lanes.queued} of ${held.count} jobs wait in lanes`;
   return withheldAcks === held.withheldAcks ? undefined : "the withheld acknowledgements are miscounted";
 }

@@ -141,6 +141,19 @@ export class JobFlow {
     queueMicrotask(this.#advance);
   }
 
+  recall(matches: (job: Job) => boolean): Job[] {
+    const { ready } = this.#workload;
+    const recalled: Job[] = [];
+    for (const jobs of ready.drain()) {
+      const [first, ...others] = jobs.filter((job) => !matches(job));
+      if (first !== undefined) ready.push([first, ...others]);
+      recalled.push(...jobs.filter((job) => isWaiting(job) && matches(job)));
+    }
+    for (const job of recalled) this.#rules.onRecalled(job);
+    queueMicrotask(this.#advance);
+    return recalled;
+  }
+
   runNext(job: Job): void {
     const { ready } = this.#workload;
     for (const jobs of [[job] as const, ...ready.drain()]) ready.push(jobs);
@@ -187,7 +200,7 @@ export class JobFlow {
   }
 
   #fail(job: Job, failure: Failure): Promise<void> | undefined {
-    const judged = this.#rules.judge(job, failure);
+    const judged = failure.isExcused ? failure : this.#rules.judge(job, failure);
     if ("kind" in judged) return this.#settlement.conclude(job, judged);
     return judged.then((result) => this.#settlement.conclude(job, result));
   }

@@ -96,6 +96,10 @@ export class RuleSet implements Required<Rule> {
     for (const rule of this.#with.onTaken) rule.onTaken(job);
   }
 
+  onRecalled(job: Job): void {
+    for (const rule of this.#all) rule.onRecalled?.(job);
+  }
+
   onCallStarted(call: Call): void {
     for (const rule of this.#with.onCallStarted) rule.onCallStarted(call);
   }

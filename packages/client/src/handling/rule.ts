@@ -16,7 +16,8 @@ export type Phase = "running" | "draining" | "drained" | "stopped";
 /**
  * An optional behaviour of a scheduler, such as `circuitBreaker`. To add one, write its file in `rules/` and list it in
  * `rules-of.ts`. A rule keeps its own data, reads the {@link Workload} and acts through its {@link Commands}. It may
- * also set `outageSinceMs` and `queueChecks`, shorten the drain, and set the fields that {@link Job} marks for rules.
+ * also set `outageSinceMs`, `queueChecks`, `pausedJobs` and `longestPauseMs`, shorten the drain, and set the fields that
+ * {@link Job} marks for rules.
  *
  * Take timers from `services.clock`, and clear them in the `stopped` phase, which `running` can follow. Most methods
  * run for every message, so they should not allocate.
@@ -58,6 +59,8 @@ export interface Rule {
   /** The broker has taken back the queued entries with this `source`. */
   onQueueDropped?(source: object): void;
   onTaken?(job: Job): void;
+  /** A rule has taken the job out of the ready queue, and keeps it. */
+  onRecalled?(job: Job): void;
   onCallStarted?(call: Call): void;
   /** The handler has returned, and the outcome has not been applied to the jobs yet. */
   onCallEnded?(call: Call, outcome: Outcome, nowMs: number): void;
@@ -83,6 +86,8 @@ export interface Commands {
   readonly advance: () => void;
   /** Passes jobs that `rule` has kept to the later rules, and then to the ready queue. */
   handBack(rule: Rule, jobs: readonly Job[]): void;
+  /** Takes the matching jobs out of the ready queue and returns them, for the rule to keep. Advances afterwards. */
+  recall(matches: (job: Job) => boolean): Job[];
   /** Puts a kept job at the front of the ready queue. */
   runNext(job: Job): void;
   /** Moves a job to the retry topic for other instances, at no cost in attempts. */

@@ -8,7 +8,7 @@ import { redeliveryDelayMs } from "../consumer/options/redelivery-backoff.ts";
 import { isOrdered } from "../consumer/subscription/subscribe-command.ts";
 import { reasonProperty } from "../faults/failure-reason.ts";
 import type { Message } from "../message.ts";
-import { type Failure, isFinal, type Outcome } from "./calls/outcome.ts";
+import { type Failure, isFinal, isRateLimited, type Outcome } from "./calls/outcome.ts";
 import { AttemptHistory } from "./jobs/attempt-history.ts";
 import type { HeldPartition } from "./jobs/held-entry.ts";
 import { HeldMessages } from "./jobs/held-messages.ts";
@@ -66,6 +66,8 @@ export class Settlement {
       if (!this.#keepsOrder) this.history.onCopied(job);
       void this.#acknowledge(job);
     } else if (outcome.kind === "abandoned") this.abandon(job);
+    // The topic's pause holds the job, so it needs no delay of its own.
+    else if (isRateLimited(outcome)) this.#excuse(job, 0);
     else if ("reason" in outcome) return this.#fail(job, outcome);
     return undefined;
   }
@@ -196,7 +198,7 @@ export class Settlement {
     else if (delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
   }
 
-  /** Plans the retry of a job that failed in an outage, at no cost in attempts. */
+  /** Plans the retry of a job that failed in an outage or met a rate limit, at no cost in attempts. */
   #excuse(job: Job, delayMs: number): void {
     this.#postpone(job, delayMs, "process", 0);
     // The ack timeout counts an attempt before its call has ended, so that attempt must be given back.

@@ -51,6 +51,10 @@ export class Workload {
   queueChecks = 0;
   /** When the circuit breaker opened for an outage of the handler's dependencies. Undefined while it is closed. */
   outageSinceMs: number | undefined;
+  /** The number of held jobs that wait for a topic's pause to end. They leave their room to the other topics. */
+  pausedJobs = 0;
+  /** The longest pause that a handler has asked for. 0 while no topic is paused. */
+  longestPauseMs = 0;
 
   constructor(plan: HandlingPlan, { held, history }: Settlement, clock: Clock, advance: () => void) {
     this.slots = new Slots(plan.options.concurrency, this, advance);

@@ -12,12 +12,14 @@ import {
   type HandlerStatistics,
   internalsOf,
   isFinal,
+  isRateLimited,
   type MessageStatistics,
   newScope,
   type Outcome,
   PROPERTIES,
   type Producers,
   type RunningCall,
+  rateLimited,
   readProperty,
   SKIPPED,
   type Slots,
@@ -32,7 +34,7 @@ import { missingMethodAdvice, requestErrorAdvice } from "../migration/contexts.t
 import { innerValueOf, replyAdvice } from "../migration/records.ts";
 import type { ConsumerPlan, EventRegistration } from "../options/plan-consumers.ts";
 import { EventTrail } from "../outcomes/hidden-errors.ts";
-import { failureOf, outcomeOf, thrownOf, worstOf } from "../outcomes/outcome.ts";
+import { failureOf, longestPauseOf, outcomeOf, thrownOf, worstOf } from "../outcomes/outcome.ts";
 import type { ServerReports } from "../outcomes/server-reports.ts";
 import { reasonOf } from "../reason-of.ts";
 import { AtMostOnce } from "../requests/at-most-once.ts";
@@ -65,6 +67,8 @@ export interface DispatchServices {
 
 /** The result for the events of a failed batch that must each be handled alone. */
 const SPLIT: Outcome = { kind: "unsettled" };
+/** The result for the events of a batch that has not started, because a topic was paused while it filled. */
+const PAUSED: Outcome = rateLimited("the topic is paused", 0);
 /** The handler has thrown a skip exception. */
 const DROPPED: Outcome = { kind: "done" };
 
@@ -76,6 +80,7 @@ interface BatchedEvent {
   readonly data: unknown;
   readonly context: PulsarContext;
   readonly call: RunningCall;
+  readonly delivery: Delivery;
 }
 
 /** A retry shows the facts of the first publish, so only its stored copy says whether another cluster has made it. */
@@ -312,6 +317,7 @@ export class MessageDispatch implements Dispatch {
         slot: this.#streams.slotOf(delivery.call, delivery.slots),
         cancelWhenAbandoned: this.#plan.request?.cancelWhenAbandoned === true,
         mayRepeat: delivery.call.isInterruptible,
+        mayPause: (delayMs) => this.#once === undefined && hasTimeToRetry(delayMs),
         mayRetry: (delayMs) => attempt.number < this.#maxAttemptsOf(message) && hasTimeToRetry(delayMs),
         handle: async (onValue, onOpen) => {
           const end = measureCall(this.#statistics.get(request), context);
@@ -383,11 +389,15 @@ export class MessageDispatch implements Dispatch {
     const { attempt } = delivery;
     const { maxAttempts } = this.#plan.options.retry;
     const { reports } = this.#services;
-    const handle = async (handler: EventRegistration, index: number): Promise<void> => {
+    const handle = async (handler: EventRegistration, index: number): Promise<Outcome> => {
       const outcome = await this.#handleEvent(handler, attempt.message, delivery, payloads[index]);
+      if (isRateLimited(outcome)) return outcome;
       if ("reason" in outcome) reports.onFailed(attempt.message, outcome, attempt.number, maxAttempts);
+      return UNSETTLED;
     };
-    await Promise.all(handlers.map(handle));
+    // A rate limit also applies here. The engine runs the message again, unless a handler has settled it.
+    const limited = longestPauseOf(await Promise.all(handlers.map(handle)));
+    if (limited !== undefined) return limited;
     if (attempt.isSettled || this.#hasWarned || this.#services.aborted.aborted) return UNSETTLED;
     this.#hasWarned = true;
     reports.onUnsettled(attempt.message);
@@ -401,19 +411,27 @@ export class MessageDispatch implements Dispatch {
     delivery: Delivery,
     data: unknown,
   ): Promise<Outcome> {
+    const add = async (event: BatchedEvent, isAlone: boolean): Promise<Outcome> => {
+      const outcome = await batches.add(event, isAlone);
+      // With a pattern, the batch may have been stopped by another topic's pause.
+      return outcome === PAUSED && !delivery.call.isTopicPaused
+        ? add(event, isAlone || delivery.slots.isDraining)
+        : outcome;
+    };
     const outcome = await this.#withContext(handler, message, delivery, (context, call) =>
-      batches.add({ data, context, call }, delivery.attempt.runsAlone),
+      add({ data, context, call, delivery }, delivery.attempt.runsAlone),
     );
     if (outcome !== SPLIT) return outcome;
     if (delivery.attempt.isSettled) return DONE;
     // A new call has its own timeout. A pipe may have changed the payload, so it is decoded again.
     delivery.attempt.resetValue();
     return this.#withContext(handler, message, delivery, (context, call) =>
-      batches.add({ data: this.#decode(message), context, call }, true),
+      add({ data: this.#decode(message), context, call, delivery }, true),
     );
   }
 
   async #callBatch(handler: EventRegistration, events: readonly [BatchedEvent, ...BatchedEvent[]]): Promise<Outcome> {
+    if (events.some(({ delivery }) => delivery.call.isTopicPaused)) return PAUSED;
     const [first, ...others] = events;
     const context = new PulsarBatchContext([first.context, ...others.map((other) => other.context)]);
     const payloads = events.map(({ data }) => data);
@@ -422,6 +440,7 @@ export class MessageDispatch implements Dispatch {
     for (const { call } of events) call.events = emitted;
     collectEvents(emitted);
     const outcome = await this.#call(handler, payloads, context, first.call, emitted);
+    if (isRateLimited(outcome)) return outcome;
     // Only an event that has failed alone may be dropped, or become a dead letter.
     const isLast =
       outcome === DROPPED || outcome.kind === "fatal" || (outcome.kind === "failed" && first.context.isLastAttempt());

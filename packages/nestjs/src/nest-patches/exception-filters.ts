@@ -60,7 +60,10 @@ function limitLoggedStacks(): void {
     const failures = context instanceof PulsarContext ? failureLogs.get(context.getConsumer()) : undefined;
     if (failures === undefined) return filter.call(this, exception, host);
     const { logger } = base;
-    base.logger = { error: (...args) => failures.record("exception", reasonOf(exception)) && logger.error(...args) };
+    // The engine logs a rate limit's pause, instead of each message.
+    const isLogged = (): boolean =>
+      controlOf(exception)?.kind !== "pause" && failures.record("exception", reasonOf(exception));
+    base.logger = { error: (...args) => isLogged() && logger.error(...args) };
     try {
       return filter.call(this, exception, host);
     } finally {

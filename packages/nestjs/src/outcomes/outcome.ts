@@ -1,6 +1,14 @@
 import { RpcException } from "@nestjs/microservices";
 import { PulsarError } from "@pulsewire/client";
-import { ABANDONED, controlOf, DONE, type Outcome, outcomeOfError, StoppingError } from "@pulsewire/client/internal";
+import {
+  ABANDONED,
+  controlOf,
+  DONE,
+  isRateLimited,
+  type Outcome,
+  outcomeOfError,
+  StoppingError,
+} from "@pulsewire/client/internal";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { reasonOf } from "../reason-of.ts";
 
@@ -61,8 +69,15 @@ export function failureOf(error: unknown): Error | undefined {
   return thrown instanceof Error ? thrown : new Error(reasonOf(thrown));
 }
 
-/** Combines several handlers' outcomes: done only if all are done, and retried if any failure is retryable. */
+export function longestPauseOf(outcomes: readonly Outcome[]): Outcome | undefined {
+  return outcomes.filter(isRateLimited).sort((a, b) => b.pauseMs - a.pauseMs)[0];
+}
+
+/**
+ * Combines several handlers' outcomes: done only if all are done, and retried if any failure is retryable. A rate limit
+ * comes first, or another handler's failures could use up the attempts before the limited one has done its work.
+ */
 export function worstOf(outcomes: readonly Outcome[]): Outcome {
   const byKind = (kind: Outcome["kind"]): Outcome | undefined => outcomes.find((outcome) => outcome.kind === kind);
-  return byKind("failed") ?? byKind("fatal") ?? byKind("unsettled") ?? DONE;
+  return longestPauseOf(outcomes) ?? byKind("failed") ?? byKind("fatal") ?? byKind("unsettled") ?? DONE;
 }

@@ -8,6 +8,7 @@ import {
   PROPERTIES,
   type Producers,
   type RunningCall,
+  rateLimited,
   StoppingError,
 } from "@pulsewire/client/internal";
 import type { PulsarContext } from "../context/pulsar-context.ts";
@@ -36,6 +37,8 @@ export interface RequestCall {
   readonly mayRepeat: boolean;
   /** Whether an attempt is left that can be answered in time. @param delayMs replaces the retry backoff */
   readonly mayRetry: (delayMs: number | undefined) => boolean;
+  /** Whether the request may run again after a pause, and could then be answered in time. */
+  readonly mayPause: (delayMs: number) => boolean;
   readonly reports: Pick<ServerReports, "onReplyFailed" | "onInvalidReply">;
 }
 
@@ -90,7 +93,7 @@ export function onReplyTopicFailed(reports: RequestCall["reports"], replyTo: str
 
 /** Never rejects. */
 async function answer(
-  { context, running, reports, mayRepeat, mayRetry }: RequestCall,
+  { context, running, reports, mayRepeat, mayRetry, mayPause }: RequestCall,
   replyTo: string,
   writer: ReplyWriter,
   handled: Promise<void>,
@@ -109,6 +112,11 @@ async function answer(
     if (control?.kind === "retry" && mayRetry(control.delayMs)) {
       await stopRun(writer, context);
       return { kind: "failed", reason: reasonOf(thrown), delayMs: control.delayMs };
+    }
+    // A pause that outlasts this caller would only turn the next callers' errors into timeouts.
+    if (control?.kind === "pause" && mayPause(control.delayMs)) {
+      await stopRun(writer, context);
+      return rateLimited(reasonOf(thrown), control.delayMs);
     }
     const isCutOff = isShutdown(error) && (writer.hasValues || PROPERTIES.stream in context.getProperties());
     answered =

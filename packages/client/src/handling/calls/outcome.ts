@@ -7,8 +7,10 @@ export interface Failure {
   readonly delayMs?: number | undefined;
   /** The message is not at fault, so it is retried even after its last attempt. */
   readonly isTransient?: true;
-  /** The failure is part of an outage, so it uses up no attempt. */
+  /** The failure is part of an outage or due to a rate limit, so it uses up no attempt. */
   readonly isExcused?: true;
+  /** How long to pause the message's topic. 0 if the call has only met a pause that had already begun. */
+  readonly pauseMs?: number;
   /** Set if the failure may be the start of an outage. Resolves with true once a later success rules that out. */
   readonly confirmation?: Promise<boolean>;
 }
@@ -30,6 +32,17 @@ export const ABANDONED: Outcome = { kind: "abandoned" };
 
 /** An earlier delivery has finished the message. */
 export const DUPLICATE: Outcome = { kind: "duplicate" };
+
+/** The outcome of a `RateLimitedError`. */
+export type RateLimited = Failure & { readonly pauseMs: number };
+
+export function rateLimited(reason: string, pauseMs: number): RateLimited {
+  return { kind: "failed", reason, isExcused: true, pauseMs };
+}
+
+export function isRateLimited(outcome: Outcome): outcome is RateLimited {
+  return outcome.kind === "failed" && outcome.pauseMs !== undefined;
+}
 
 /** Whether the outcome ends the message's retries. */
 export function isFinal(outcome: Outcome, attempt: number, maxAttempts: number): boolean {

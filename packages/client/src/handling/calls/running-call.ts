@@ -18,6 +18,8 @@ export class RunningCall {
   reason: Error | undefined;
   /** Whether {@link interrupt} may abort the signal. False if nothing repeats the call, so its work would be lost. */
   isInterruptible = true;
+  /** Whether the message's topic was paused during this call. A dispatch that still waits must not call the handler. */
+  isTopicPaused = false;
   /** Set if the acknowledgement waits for the events that the handler emits. */
   events: EmittedEvents | undefined;
   #signalled: Error | undefined;

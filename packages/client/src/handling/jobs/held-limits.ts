@@ -37,14 +37,17 @@ export class HeldLimits {
     return this.#workload.held.bytes < this.#maxBytes;
   }
 
-  get areHalfUsed(): boolean {
+  /** Whether the jobs use less than half of each limit, counting those of paused topics. */
+  get areUnderHalf(): boolean {
     const { count, bytes } = this.#workload.held;
-    return count > this.#active && (count >= this.#active + this.#maxWaiting / 2 || bytes >= this.#maxBytes / 2);
+    return count < this.#active + this.#maxWaiting / 2 && bytes < this.#maxBytes / 2;
   }
 
   areReached(): boolean {
-    const { count, withheldAcks } = this.#workload.held;
-    if (count >= this.#active + this.#maxWaiting || (count > this.#active && !this.hasRoomForBytes)) return true;
+    const { held, pausedJobs } = this.#workload;
+    const { withheldAcks } = held;
+    const count = held.count - pausedJobs;
+    if (count >= this.#active + this.#maxWaiting || (held.count > this.#active && !this.hasRoomForBytes)) return true;
     return withheldAcks >= MAX_UNSENT || this.#hasLongLanes();
   }
 

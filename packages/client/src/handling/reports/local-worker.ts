@@ -26,7 +26,9 @@ export function addLocalWorker(
     consumerName,
     subscription,
     topics: topics.map(fullName),
-    retriesMs,
+    get retriesMs() {
+      return retriesMs + workload.longestPauseMs;
+    },
     isCircuitOpen: () => workload.outageSinceMs !== undefined,
     isCallingHandler: () => workload.calls.length > 0,
     pendingMessages: () => workload.held.count + workload.queued,

@@ -1,6 +1,6 @@
 import { isRetryTopic, type Resolved, type Timer } from "@pulsewire/protocol/internal";
 import { identityOf } from "../../message-identity.ts";
-import { type Failure, isFinal, type Outcome } from "../calls/outcome.ts";
+import { type Failure, isFinal, isRateLimited, type Outcome } from "../calls/outcome.ts";
 import type { Drain } from "../drain.ts";
 import type { Call, Job } from "../jobs/job.ts";
 import type { CircuitBreakerOptions } from "../plan/protection-options.ts";
@@ -197,6 +197,8 @@ export class CircuitBreaker implements Rule {
     }
     const job = call.jobs[0];
     if (this.#outage?.retried === job) this.#outage.retried = undefined;
+    // A rate limit shows neither an outage nor its end.
+    if (isRateLimited(outcome)) return;
     if (outcome.kind === "failed") this.#onFailure(call, outcome);
     // A call whose handler has asked for a retry is no success.
     else if (outcome.kind === "done" && !outcome.isSkipped && job.retry === undefined)

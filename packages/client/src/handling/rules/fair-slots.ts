@@ -34,11 +34,11 @@ export class FairSlots implements Rule {
     const tenant = this.#tenants.get(this.#originOf(next));
     if (tenant === undefined) return true;
     const { plan, workload } = this.#context;
-    const { held, limits, slots, outageSinceMs } = workload;
+    const { held, limits, slots, outageSinceMs, pausedJobs } = workload;
     // Otherwise the retries of a tenant that fails quickly would use up the limit for everyone.
-    if (tenant.held > tenant.running && limits.areHalfUsed) return false;
+    if (tenant.held > tenant.running && !limits.areUnderHalf) return false;
     if (!retriesKeepSlots(plan) || outageSinceMs !== undefined) return this.#hasSlot(tenant);
-    return tenant.held < CALLS_PER_FREE_SLOT * (slots.limit - held.count + slots.released);
+    return tenant.held < CALLS_PER_FREE_SLOT * (slots.limit - held.count + pausedJobs + slots.released);
   }
 
   keeps(job: Job): boolean {

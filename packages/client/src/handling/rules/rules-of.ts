@@ -10,6 +10,7 @@ import { PrefetchReturn } from "./prefetch-return.ts";
 import { ReplicationWarnings } from "./replication-warnings.ts";
 import { RequestReturn } from "./request-return.ts";
 import { SoloRuns } from "./solo-runs.ts";
+import { TopicPauses } from "./topic-pauses.ts";
 import { WorkSharing } from "./work-sharing.ts";
 
 /**
@@ -24,6 +25,9 @@ export function rulesOf(context: RuleContext): Rule[] {
   const rules: Rule[] = [];
   if (canReturnPrefetch(plan)) rules.push(new PrefetchReturn(context));
   if (circuitBreaker !== undefined) rules.push(new CircuitBreaker(context, circuitBreaker));
+  // After the breaker, which must not get a probe back, and before the solo runs, which must not wait for a paused job.
+  rules.push(new TopicPauses(context));
+  // After the rules that hand back many jobs at once.
   if (plan.isFamily) rules.push(new FairSlots(context));
   // Every scheduler waits for solo runs, because another handler of its client may count crashes.
   rules.push(soloRuns.ruleFor(context));
