@@ -16,6 +16,8 @@ export interface Dispatch {
    * nor the rate limit. Never fails.
    */
   screen(message: Message<unknown>): Outcome | undefined | Promise<Outcome | undefined>;
+  /** Returns the value that a handler gets for the message. Throws if it is invalid. */
+  decode?(message: Message<unknown>): unknown;
   /** Starts the batches that the dispatch is collecting itself. Urgent ones do not wait for the rate limit. */
   flush?(isUrgent: boolean): void;
   /** Fails the requests that a closing instance will not run, and that the broker has no copy of. Never rejects. */

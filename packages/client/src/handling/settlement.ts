@@ -168,7 +168,7 @@ export class Settlement {
     this.history.onCopied(job);
     void this.#acknowledge(job);
     statistics.count(job.message, "deadLettered");
-    reports.onDeadLetter(received, topic, reason);
+    reports.onDeadLetter(received, topic, reason, () => this.#valueOf(job));
     return true;
   }
 
@@ -184,7 +184,7 @@ export class Settlement {
       // No dead letter if another instance may have the message, because that instance may still succeed.
       if (entry.isLost) return this.abandon(job);
       if (await this.deadLetter(job, reason)) return this.#advice.onDeadLetter(failure);
-      reports.onExhausted?.(received, reason);
+      reports.onExhausted?.(received, reason, () => this.#valueOf(job));
       if (deadLetter === false && retry.onExhausted === "ack") return void this.ack(job);
     }
     if (failure.isExcused) return this.#excuse(job, chosenDelayMs(failure.delayMs) ?? 0);
@@ -196,6 +196,20 @@ export class Settlement {
     this.#postpone(job, delayMs, "retryTopic");
     if (confirmation !== undefined) job.retry &&= { ...job.retry, confirmation };
     else if (delayMs > (this.#plan.maxLocalDelayMs ?? -1)) await this.publishRetry(job, delayMs);
+  }
+
+  /** Returns a copy of the job's value as it was sent, or undefined if it is invalid. */
+  #valueOf(job: Job): unknown {
+    if (receivedEntryOf(job.received).decodeError !== undefined) return undefined;
+    job.resetValue();
+    try {
+      return this.#services.dispatch.decode?.(job.message);
+    } catch {
+      return undefined;
+    } finally {
+      // A listener's changes must not reach a later attempt.
+      job.resetValue();
+    }
   }
 
   /** Plans the retry of a job that failed in an outage or met a rate limit, at no cost in attempts. */

@@ -50,18 +50,22 @@ export interface WorkerFailure {
   readonly reason: string;
 }
 
-/** Events emitted by a worker. */
-export interface WorkerEvents {
+/** Events emitted by a worker. `V` is the type of the handler's value. */
+export interface WorkerEvents<V = unknown> {
   /** An attempt failed. The message will be retried or dead-lettered. */
   readonly failed: WorkerFailure & { readonly error: unknown; readonly attempt: number };
   /** A message was stored on the dead letter topic. */
-  readonly deadLetter: WorkerFailure & { readonly deadLetterTopic: string };
+  readonly deadLetter: WorkerFailure & {
+    readonly deadLetterTopic: string;
+    /** The value as it was sent, without a handler's changes. Undefined if it is invalid or cannot be decoded. */
+    readonly value: V | undefined;
+  };
   /** `failed` means that no new message can arrive, e.g. because the topic was deleted or terminated. */
   readonly stateChange: ConsumerStateChange;
 }
 
 /** Calls a handler for each message of a subscription, and acknowledges, retries or dead-letters the message. */
-export interface Worker extends AsyncDisposable {
+export interface Worker<V = unknown> extends AsyncDisposable {
   readonly subscription: string;
   /** The state of the connection. Pausing does not change it. */
   readonly state: ConsumerState;
@@ -94,5 +98,5 @@ export interface Worker extends AsyncDisposable {
   close(options?: CloseClientOptions): Promise<void>;
 
   /** Adds a listener and returns a function that removes it. */
-  on<K extends keyof WorkerEvents>(name: K, listener: Listener<WorkerEvents[K]>): () => void;
+  on<K extends keyof WorkerEvents>(name: K, listener: Listener<WorkerEvents<V>[K]>): () => void;
 }

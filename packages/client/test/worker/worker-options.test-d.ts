@@ -16,8 +16,15 @@ test("gives the handler a value that is not nullable", () => {
       expectTypeOf([signal, attempt] as const).toEqualTypeOf<readonly [AbortSignal, number]>();
     },
   });
-  expectTypeOf(worker).toEqualTypeOf<Promise<Worker>>();
+  expectTypeOf(worker).toEqualTypeOf<Promise<Worker<string>>>();
   void client.createWorker({ ...place, handler: (value) => expectTypeOf(value).toEqualTypeOf<Uint8Array>() });
+});
+
+test("types a dead letter's value, and still fits a plain Worker", async () => {
+  const worker = await client.createWorker({ ...place, schema, batch: { maxMessages: 2 }, handler: () => {} });
+  worker.on("deadLetter", ({ value }) => expectTypeOf(value).toEqualTypeOf<string | undefined>());
+  const bytes: Worker = await client.createWorker({ ...place, handler: (value) => value.byteLength });
+  expectTypeOf([worker, bytes]).toExtend<Worker[]>();
 });
 
 test("makes the value nullable if allowNull may be true", () => {

@@ -155,7 +155,7 @@ export class MessageDispatch implements Dispatch {
       // Each handler gets its own copy, because a pipe or handler may change it.
       payloads = handlers.map((_, index) => {
         if (index > 0) attempt.resetValue();
-        return this.#decode(message);
+        return this.decode(message);
       });
     } catch (error) {
       const { deadLetter, unhandled } = this.#plan.options;
@@ -294,7 +294,7 @@ export class MessageDispatch implements Dispatch {
   /** The error becomes the reply. Replies are not encrypted, so it must not quote an encrypted request. */
   #decodeRequest(message: Message<unknown>): unknown {
     try {
-      return this.#decode(message);
+      return this.decode(message);
     } catch (cause) {
       if (message.encryptionContext === undefined) throw cause;
       this.#services.reports.onUnhandled(message, `failed to decode the payload: ${reasonOf(cause)}`);
@@ -426,7 +426,7 @@ export class MessageDispatch implements Dispatch {
     // A new call has its own timeout. A pipe may have changed the payload, so it is decoded again.
     delivery.attempt.resetValue();
     return this.#withContext(handler, message, delivery, (context, call) =>
-      add({ data: this.#decode(message), context, call, delivery }, true),
+      add({ data: this.decode(message), context, call, delivery }, true),
     );
   }
 
@@ -514,7 +514,7 @@ export class MessageDispatch implements Dispatch {
     }
   }
 
-  #decode(message: Message<unknown>): unknown {
+  decode(message: Message<unknown>): unknown {
     const { definition, options } = this.#plan;
     if (definition !== undefined) return decodeValue(message, definition);
     return options.schema === undefined ? decodePayload(message) : message.value;

@@ -72,11 +72,11 @@ export class HandlingReports {
     this.#emitter.emit("failed", { ...publishedPlaceOf(message), reason, error, attempt });
   }
 
-  onDeadLetter(message: Message<unknown>, deadLetterTopic: string, reason: string): void {
+  onDeadLetter(message: Message<unknown>, deadLetterTopic: string, reason: string, decode: () => unknown): void {
     const fields = { topic: message.topic, messageId: message.messageId.toString() };
     const text = `moved message ${fields.messageId} to the dead letter topic ${deadLetterTopic}`;
     if (this.#prints("deadLetter")) this.log("warn", "PULSEWIRE_DEAD_LETTER", "dead letter", text, reason, fields);
-    this.#emitter.emit("deadLetter", { ...publishedPlaceOf(message), reason, deadLetterTopic });
+    this.#emitter.emit("deadLetter", this.withValue({ ...publishedPlaceOf(message), reason, deadLetterTopic }, decode));
   }
 
   onDeadLetterFailed({ topic, messageId }: Message<unknown>, error: unknown): void {
@@ -85,7 +85,7 @@ export class HandlingReports {
   }
 
   /** Called when a message has used up its attempts, and dead-lettering is disabled or has failed. */
-  onExhausted?(message: Message<unknown>, reason: string): void;
+  onExhausted?(message: Message<unknown>, reason: string, decode: () => unknown): void;
 
   onSettleFailed(topic: string, error: unknown): void {
     this.#onError("unsettled message", topic, "could not settle a message, which will be redelivered", error);
@@ -103,6 +103,16 @@ export class HandlingReports {
    */
   protected log(level: Level, code: WarningCode, kind: string, text: string, reason: string, fields = {}): void {
     if (this.failures.record(kind, reason)) this.#print(level, code, `${text}: ${reason}`, fields);
+  }
+
+  /** Adds a `value` that is decoded when it is first read, because decoding it may be what crashed the process. */
+  protected withValue(event: object, decode: () => unknown): object {
+    let decoded: { readonly value: unknown } | undefined;
+    const get = (): unknown => {
+      decoded ??= { value: decode() };
+      return decoded.value;
+    };
+    return Object.defineProperty(event, "value", { get, enumerable: true });
   }
 
   /** Whether to print the event. A listener replaces the default process warning, but not the user's logger. */
