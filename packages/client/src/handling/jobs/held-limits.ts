@@ -43,12 +43,15 @@ export class HeldLimits {
     return count < this.#active + this.#maxWaiting / 2 && bytes < this.#maxBytes / 2;
   }
 
-  areReached(): boolean {
+  /** Whether the jobs have reached the limit on their number or their bytes. */
+  get areFull(): boolean {
     const { held, pausedJobs } = this.#workload;
-    const { withheldAcks } = held;
-    const count = held.count - pausedJobs;
-    if (count >= this.#active + this.#maxWaiting || (held.count > this.#active && !this.hasRoomForBytes)) return true;
-    return withheldAcks >= MAX_UNSENT || this.#hasLongLanes();
+    if (held.count - pausedJobs >= this.#active + this.#maxWaiting) return true;
+    return held.count > this.#active && !this.hasRoomForBytes;
+  }
+
+  areReached(): boolean {
+    return this.areFull || this.#workload.held.withheldAcks >= MAX_UNSENT || this.#hasLongLanes();
   }
 
   stopTimer(): void {

@@ -1,6 +1,7 @@
 import { canReturnMessages, canReturnPrefetch } from "../plan/handling-plan.ts";
 import type { Rule, RuleContext } from "../rule.ts";
 import { AckTimeouts } from "./ack-timeouts.ts";
+import { BlockingKey } from "./blocking-key.ts";
 import { CircuitBreaker } from "./circuit-breaker.ts";
 import { CrashGuard } from "./crashes/crash-guard.ts";
 import { FairSlots } from "./fair-slots.ts";
@@ -36,7 +37,8 @@ export function rulesOf(context: RuleContext): Rule[] {
   // rules that can hold up a call or share its job.
   if (maxCrashes !== undefined) rules.push(new CrashGuard(context, maxCrashes, soloRuns));
   if (ackTimeoutMs) rules.push(new AckTimeouts(context, ackTimeoutMs));
-  if (plan.options.ordering === "key") rules.push(new MixedKeys(context), new MixedKeyGroups(context));
+  if (plan.options.ordering === "key")
+    rules.push(new MixedKeys(context), new MixedKeyGroups(context), new BlockingKey(context));
   if (plan.requests !== undefined && canReturnMessages(plan)) rules.push(new RequestReturn(context, plan.requests));
   rules.push(new ReplicationWarnings(context));
   return rules;
