@@ -1,6 +1,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { DeadLetterError, PulsarClient, RetryLaterError, Schema, type WorkerOptions } from "@pulsewire/client";
+import {
+  DeadLetterError,
+  PulsarClient,
+  RateLimitedError,
+  RetryLaterError,
+  Schema,
+  type WorkerOptions,
+} from "@pulsewire/client";
 import { Deferred, localWorkers } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { EmbeddedBroker, ManualClock } from "../../src/index.ts";
@@ -171,6 +178,14 @@ it("keeps the delays that a test has shortened itself", async () => {
   await send(["a"]);
   await expect(pulsar.broker.waitUntilHandled("orders", "s", { timeoutMs: 300 })).rejects.toThrow("has a backlog");
   await pulsar.broker.waitUntilHandled("orders", "s", { skipDelays: true });
+});
+
+it("skips the pause of a rate limit", async () => {
+  const handler = vi.fn<() => Promise<void>>().mockRejectedValueOnce(new RateLimitedError("busy", HOUR_MS));
+  await start({ handler });
+  await send(["a"]);
+  await pulsar.broker.waitUntilHandled("orders", "s");
+  expect(handler).toHaveBeenCalledTimes(2);
 });
 
 it("names an open circuit breaker", async () => {

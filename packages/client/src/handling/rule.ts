@@ -16,7 +16,7 @@ export type Phase = "running" | "draining" | "drained" | "stopped";
 /**
  * An optional behaviour of a scheduler, such as `circuitBreaker`. To add one, write its file in `rules/` and list it in
  * `rules-of.ts`. A rule keeps its own data, reads the {@link Workload} and acts through its {@link Commands}. It may
- * also set `outageSinceMs`, `queueChecks`, `pausedJobs` and `longestPauseMs`, shorten the drain, and set the fields that
+ * also set `outageSinceMs`, `queueChecks`, `pausedJobs` and `hasPausedTopic`, shorten the drain, and set the fields that
  * {@link Job} marks for rules.
  *
  * Take timers from `services.clock`, and clear them in the `stopped` phase, which `running` can follow. Most methods

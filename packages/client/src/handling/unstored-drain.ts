@@ -47,8 +47,8 @@ export class UnstoredDrain {
   }
 
   get #isWorking(): boolean {
-    const { calls, drain, isPaused, source, held, queued, longestPauseMs } = this.#workload;
+    const { calls, drain, isPaused, source, held, queued, hasPausedTopic } = this.#workload;
     const canStart = drain === undefined && !isPaused && source?.incoming.queue.closedWith === undefined;
-    return calls.length > 0 || (canStart && longestPauseMs === 0 && held.count + queued > 0);
+    return calls.length > 0 || (canStart && !hasPausedTopic && held.count + queued > 0);
   }
 }

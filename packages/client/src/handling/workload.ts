@@ -53,8 +53,7 @@ export class Workload {
   outageSinceMs: number | undefined;
   /** The number of held jobs that wait for a topic's pause to end. They leave their room to the other topics. */
   pausedJobs = 0;
-  /** The longest pause that a handler has asked for. 0 while no topic is paused. */
-  longestPauseMs = 0;
+  hasPausedTopic = false;
 
   constructor(plan: HandlingPlan, { held, history }: Settlement, clock: Clock, advance: () => void) {
     this.slots = new Slots(plan.options.concurrency, this, advance);

@@ -2,7 +2,7 @@ import { silentLogger, TypedEmitter } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
 import { resolveConsumerOptions } from "../../src/consumer/options/resolve-consumer-options.ts";
 import { createConsumer } from "../../src/create/create-consumer.ts";
-import { type Outcome, UNSETTLED } from "../../src/handling/calls/outcome.ts";
+import { type Outcome, rateLimited, UNSETTLED } from "../../src/handling/calls/outcome.ts";
 import type { Attempt } from "../../src/handling/dispatch.ts";
 import { Processor } from "../../src/handling/processor.ts";
 import { HandlingReports } from "../../src/handling/reports/handling-reports.ts";
@@ -13,7 +13,7 @@ import { nth, outcome } from "../test-kit.ts";
 import { base } from "../worker/worker-fixture.ts";
 
 /** Creates a processor that fails each first attempt, and leaves later ones to the test. */
-function create() {
+function create(failure: Outcome = { kind: "failed", reason: "not now" }) {
   const broker = new FakeConsumerBroker();
   const { context, clock } = broker;
   const { signal } = new AbortController();
@@ -28,7 +28,7 @@ function create() {
       screen: () => undefined,
       call([attempt]): Outcome {
         attempts.push(attempt);
-        return attempt.number === 1 ? { kind: "failed", reason: "not now" } : UNSETTLED;
+        return attempt.number === 1 ? failure : UNSETTLED;
       },
     }),
   });
@@ -51,6 +51,18 @@ it("keeps the attempt count, but not the backoff, when it leaves and subscribes 
   await subscribe();
   await deliver(5);
   expect([processor.state, attempts.map(({ number }) => number)]).toEqual(["ready", [1, 2]]);
+});
+
+it("keeps a topic's pause when it leaves and subscribes again", async () => {
+  const { broker, processor, attempts, subscribe, deliver } = create(rateLimited("busy", 10_000));
+  await subscribe();
+  await deliver(5);
+  await processor.leave();
+  await subscribe();
+  await deliver(9000);
+  expect(attempts).toHaveLength(1);
+  await broker.clock.advance(1000);
+  expect(attempts).toHaveLength(2);
 });
 
 it("closes a consumer that subscribes after the shutdown has begun", async () => {

@@ -210,7 +210,7 @@ onEachBroker("a rate-limited Nest handler", (behaviour) => {
       await app.close();
       expect(performance.now() - startMs).toBeLessThan(10_000);
       if (!storeRequests) expect(await waiting).toBe("failed");
-      await caller.close({ drain: false });
+      await caller.close();
     });
   }
 });

@@ -26,9 +26,7 @@ export function addLocalWorker(
     consumerName,
     subscription,
     topics: topics.map(fullName),
-    get retriesMs() {
-      return retriesMs + workload.longestPauseMs;
-    },
+    retriesMs,
     isCircuitOpen: () => workload.outageSinceMs !== undefined,
     isCallingHandler: () => workload.calls.length > 0,
     pendingMessages: () => workload.held.count + workload.queued,

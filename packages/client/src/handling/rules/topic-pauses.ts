@@ -95,7 +95,7 @@ export class TopicPauses implements Rule {
     if (addedMs <= 0) return;
     pause.untilMs += addedMs;
     this.#pauses.set(topic, pause);
-    workload.longestPauseMs = Math.max(workload.longestPauseMs, outcome.pauseMs);
+    workload.hasPausedTopic = true;
     this.#schedule(topic, pause);
     if (nowMs - this.#warnedSinceMs >= WARNING_INTERVAL_MS) {
       this.#warnedSinceMs = nowMs;
@@ -119,7 +119,7 @@ export class TopicPauses implements Rule {
     const { services, workload, commands } = this.#context;
     services.clock.clearTimeout(timer);
     this.#pauses.delete(topic);
-    if (this.#pauses.size === 0) workload.longestPauseMs = 0;
+    workload.hasPausedTopic = this.#pauses.size > 0;
     for (const count of kept.values()) workload.pausedJobs -= count;
     commands.handBack(this, [...kept.keys()]);
   }
