@@ -1,5 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { deadLetterTopicOf, isNonPersistent, retryTopicOf } from "@pulsewire/protocol/internal";
+import { deadLetterTopicOf, isNonPersistent, parentTopicOf, retryTopicOf } from "@pulsewire/protocol/internal";
 import { retriedRefusalOf } from "../client-internals.ts";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
 import { readDelay } from "../consumer/dead-letter/reconsume-later.ts";
@@ -298,12 +298,17 @@ export class Settlement {
     if (receipt === this.#lastReceipt && this.#plan.consumer.ackReceiptEnabled !== true) return receipt;
     this.#lastReceipt = receipt;
     receipt.catch((error: unknown) => {
-      if (partition.epoch !== epoch) return;
+      if (partition.epoch !== epoch || isDeleted(partition)) return;
       this.#services.reports.onSettleFailed(partition.topic, error);
       if (!this.#keepsOrder) consumer.negativeAcknowledge(message);
     });
     return receipt;
   }
+}
+
+/** Whether a pattern or family has let go of the topic, so that nothing is left to redeliver. */
+function isDeleted({ topic, consumer: { topics } }: HeldPartition): boolean {
+  return !topics.has(topic) && !topics.has(parentTopicOf(topic));
 }
 
 /** Returns the delay that a handler has asked for, unless it is negative or not finite. */

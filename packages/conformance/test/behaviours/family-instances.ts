@@ -51,7 +51,8 @@ export const familyInstances = {
     const { client, logged, log, isHealthy } = connect(context);
     // The server's subscription and dead letter topic are for its other handlers.
     const options = { client, retry: {}, deadLetter: { topic: `${context.topic}-all` } };
-    const { server } = await startNestService(context, [Jobs], { ...options, logger: { log() {}, warn: log, error: log } });
+    const { app, server } = await startNestService(context, [Jobs], options);
+    app.useLogger({ log() {}, warn: log, error: log });
     return { close: () => server.close(), logged, isHealthy };
   },
 };

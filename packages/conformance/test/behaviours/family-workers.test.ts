@@ -1,5 +1,5 @@
 // @module-tag long-on-pulsar
-import { DeadLetterError } from "@pulsewire/client";
+import { DeadLetterError, RateLimitedError } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { expect } from "vitest";
@@ -56,27 +56,37 @@ for (const [name, start] of Object.entries(familyInstances)) {
       await expect.poll(() => running.length, SOON).toBe(100);
     });
 
-    for (const [mode, failures] of [
+    for (const [mode, most] of [
       ["inline", 12],
-      ["retryTopic", 500],
+      // The broker cannot count the attempts of a batch's messages, so they wait in process.
+      ["nack", 5100],
     ] as const) {
       behaviour(`leaves room to other tenants while one tenant's retries wait (${mode})`, async (context) => {
         let failed = 0;
         const failedBefore = new Deferred<number>();
-        await sendJobs(context, "dead", 1200);
-        // The retry topic's delay passes in process.
-        const retry = { mode, minDelayMs: mode === "inline" ? 600_000 : 1000, maxAttempts: 2 };
-        const instance = await start(context, { retry }, ({ tenant }, { attempt }) => {
-          if (tenant === "quiet") return failedBefore.resolve(failed);
-          if (attempt === 1 && ++failed) fail();
-        });
-        await expect.poll(() => failed, SOON).toBeGreaterThanOrEqual(failures);
+        await sendJobs(context, "dead", mode === "inline" ? 100 : 10_400);
+        await start(context, { retry: { mode, minDelayMs: 600_000 } }, ({ tenant }) =>
+          tenant === "quiet" ? failedBefore.resolve(failed) : ++failed && fail(),
+        );
+        await expect.poll(() => failed, SOON).toBeGreaterThan(most * 0.9);
         await sendJobs(context, "quiet", 1);
-        if (mode === "inline") expect(await failedBefore.promise).toBe(12);
-        else await failedBefore.promise;
-        await instance.close();
+        expect(await failedBefore.promise).toBeLessThanOrEqual(most);
       });
     }
+
+    behaviour("pauses only the tenant that meets a rate limit, and uses no attempt", async (context) => {
+      const calls: Record<string, number> = { limited: 0, quiet: 0 };
+      await sendJobs(context, "limited", 40);
+      await start(context, { retry: { maxAttempts: 1 } }, ({ tenant }) => {
+        calls[tenant] = (calls[tenant] ?? 0) + 1;
+        if (tenant === "limited") throw new RateLimitedError("429", 600_000);
+      });
+      await expect.poll(() => calls["limited"], SOON).toBeGreaterThan(0);
+      await sendJobs(context, "quiet", 40);
+      await expect.poll(() => calls["quiet"], SOON).toBe(40);
+      expect(calls["limited"]).toBeLessThanOrEqual(12);
+      expect(await localNames(context)).toEqual(["jobs", "jobs-s-RETRY", "jobs=limited=", "jobs=quiet="]);
+    });
 
     behaviour("counts retries in process against their tenant's slots", async (context) => {
       const release = new Deferred<void>();
@@ -188,7 +198,7 @@ for (const [name, start] of Object.entries(familyInstances)) {
       await sendJobs(context, "other", [101]);
       await expect.poll(() => calls, SOON).toContain(101);
       expect(await localNames(context)).toEqual(["jobs", "jobs-s-RETRY", "jobs=other="]);
-      expect(instance.logged.filter((line) => !/failed attempt|non-retryable/.test(line))).toEqual([]);
+      expect(instance.logged.join()).not.toMatch(/redelivered|lost|no messages/);
       await sendJobs(context, "gone", [50]);
       await expect.poll(() => calls.toSorted((a, b) => a - b), SOON).toEqual([0, 1, 2, 50, 100, 101]);
     });

@@ -36,13 +36,13 @@ describe("pattern consumer", () => {
     expect((await consumer.receive()).messageId.partitionIndex).toBe(2);
   });
 
-  it("sends the broker a portable pattern and the hash of the known topics", async () => {
+  it("sends the broker a portable pattern and the hash of its last list", async () => {
     const fixture = new PatternFixture(["t-a", "other"], false);
     const consumer = await fixture.pattern({ regexSubscriptionMode: "AllTopics" });
     await fixture.clock.advance(PERIOD_MS);
     expect(fixture.listings).toMatchObject([
       { mode: "ALL", pattern: "public/default/(?:t-.*)", hash: "00000000" },
-      { mode: "ALL", hash: topicListHash([full("t-a")]) },
+      { mode: "ALL", hash: topicListHash([full("t-a"), full("other")]) },
     ]);
     await consumer.close();
     const own = new PatternFixture(["t-a", "T-b"], false);
@@ -205,7 +205,7 @@ describe("pattern consumer", () => {
     expect(fixture.clock.pendingTimers).toBe(0);
   });
 
-  it("continues when one topic fails to subscribe, and retries it on each poll", async () => {
+  it("reports a topic that fails at the start, continues, and retries it on each poll", async () => {
     const fixture = new PatternFixture(["t-a", "t-b"], false);
     const { prepare } = fixture;
     fixture.forbid("t-a", new AuthorizationError("no"));
@@ -217,7 +217,7 @@ describe("pattern consumer", () => {
     expect(fixture.all.filter(({ topic }) => topic === full("t-a"))).toHaveLength(2);
     fixture.prepare = prepare;
     await fixture.clock.advance(PERIOD_MS);
-    expect(events).toEqual(["topicAdded t-a"]);
+    expect(events).toEqual(["topicFailed t-a AUTHORIZATION", "topicAdded t-a"]);
     expect(fixture.attached).toEqual(["t-a", "t-b"]);
     await consumer.close();
   });
