@@ -10,6 +10,9 @@ export interface Job {
   /** The handler throws until this time, as if a dependency were down. */
   readonly failsUntil?: number;
   readonly killsProcess?: boolean;
+  readonly tenant?: string;
+  /** Set to have the job's wait for its handler reported. */
+  readonly sentAt?: number;
 }
 
 export interface Protections {
@@ -26,6 +29,8 @@ export interface Target {
   readonly side: SideName;
   readonly url: string;
   readonly queue: string;
+  /** Whether each job names its tenant. Only Pulsewire makes use of that. */
+  readonly hasTenants: boolean;
 }
 
 export interface Closable {

@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Report } from "./instance-process.ts";
+import type { Report, Usage } from "./instance-process.ts";
 import type { Server } from "./servers.ts";
 import { type JobQueue, loadSide, type Settings, type Target } from "./side.ts";
 
@@ -12,6 +12,7 @@ export interface Instance {
   readonly hasCrashed: () => boolean;
   /** Resolves once the worker has started or crashed. */
   start(): Promise<void>;
+  measure(): Promise<Usage>;
   /** Closes the worker gracefully. */
   close(): Promise<void>;
 }
@@ -21,6 +22,8 @@ export class Trial {
   readonly queue: JobQueue;
   /** The ids of the handled jobs, except quick ones. */
   readonly handled: Set<number> = new Set();
+  /** How long each job with `sentAt` has waited for its handler. */
+  readonly waitsMs: number[] = [];
   /** The latest report of quick jobs. Only one instance of a trial gets any. */
   quick = { count: 0, cpuMs: 0 };
   readonly #argument: string;
@@ -31,19 +34,28 @@ export class Trial {
     this.#argument = JSON.stringify([target, settings]);
   }
 
-  static async open({ side, url }: Server, settings: Settings, { batchingEnabled = true } = {}): Promise<Trial> {
-    const target = { side, url, queue: `bench-${randomUUID()}` };
+  static async open(
+    { side, url }: Server,
+    settings: Settings,
+    { batchingEnabled = true, hasTenants = false } = {},
+  ): Promise<Trial> {
+    const target = { side, url, queue: `bench-${randomUUID()}`, hasTenants };
     return new Trial(await (await loadSide(side)).openQueue(target, batchingEnabled), target, settings);
   }
 
   /** Starts a process but not its worker, so that no figure includes Node's start-up. */
   async loadInstance(): Promise<Instance> {
-    const child = fork(new URL("instance-process.ts", import.meta.url), [this.#argument]);
+    const child = fork(new URL("instance-process.ts", import.meta.url), [this.#argument], {
+      execArgv: [...process.execArgv, "--expose-gc"],
+    });
     this.#children.push(child);
     let state: "loaded" | "started" | undefined;
+    const usages: Usage[] = [];
     child.on("message", (report: Report) => {
       if (report.kind === "handled") this.handled.add(report.id);
       else if (report.kind === "quick") this.quick = report;
+      else if (report.kind === "waited") this.waitsMs.push(report.ms);
+      else if (report.kind === "usage") usages.push(report);
       else state = report.kind;
     });
     await this.waitFor("an instance to load", () => state === "loaded");
@@ -53,6 +65,11 @@ export class Trial {
       start: () => {
         child.send("start");
         return this.waitFor("a worker to start", () => state === "started" || hasCrashed());
+      },
+      measure: async () => {
+        child.send("measure");
+        await this.waitFor("an instance's usage", () => usages.length > 0);
+        return usages.pop() as Usage;
       },
       close: () => {
         child.send("close");
