@@ -66,7 +66,8 @@ export interface TopicFamily<Value = unknown, Input = unknown, Lenient = string>
    * Returns the ordinary definition of one tenant's topic, for routes, streams and statistics. A send to it rejects if
    * the value belongs to another tenant.
    *
-   * @throws TypeError for an empty or ill-formed id, or one of over 128 characters once escaped
+   * @throws TypeError with the `code` `INVALID_TENANT_ID` for an empty or ill-formed id, or one of over 128 characters
+   * once escaped
    */
   for(id: TenantId): TopicDefinition<Value, Input, Lenient>;
   /** Returns the same family under another name, for an environment. */
@@ -141,8 +142,13 @@ export interface FamilyOptions<Value, Subscription extends string = string> {
   readonly topicPer?: TopicPer<Value, Subscription> | undefined;
 }
 
-/** Options for a topic of JSON values. */
-export interface JsonTopicOptions<V extends StandardValidator> extends DefinitionOptions<OutputOf<V>> {
+/**
+ * Options for a topic of JSON values.
+ *
+ * @typeParam Per never set it. Its text appears in the compiler's error for an incomplete `topicPer`.
+ */
+export interface JsonTopicOptions<V extends StandardValidator, Per = 'an object with "of" and "subscription"'>
+  extends DefinitionOptions<OutputOf<V>> {
   /**
    * Validates values on send and receive, and provides their type. Accepts any synchronous https://standardschema.dev
    * implementation. It must accept its own output unchanged.
@@ -189,6 +195,8 @@ export interface JsonTopicOptions<V extends StandardValidator> extends Definitio
    * An error's `issues` property has all issues, although its text lists only ten.
    */
   readonly maxValidationBytes?: number | undefined;
+  /** See {@link FamilyOptions}. */
+  readonly topicPer?: Per | undefined;
   /** Never set it. The text appears in the compiler's error. */
   readonly schema?: 'omitted; pass a validator as "validator"' | undefined;
 }
@@ -201,7 +209,8 @@ export interface SchemaTopicOptions<Value, Input = never> extends DefinitionOpti
 }
 
 /** Options for `defineRequest()`. */
-export interface RequestOptions<V extends StandardValidator, R extends StandardValidator> extends JsonTopicOptions<V> {
+export interface RequestOptions<V extends StandardValidator, R extends StandardValidator>
+  extends JsonTopicOptions<V, "omitted for a request"> {
   /** Validates each reply, in the handler's process and in the caller's. */
   readonly reply: R & Repeatable<R>;
   /**
