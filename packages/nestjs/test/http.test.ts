@@ -97,6 +97,13 @@ it("refuses anything but a definition for the pipe", () => {
   expect(() => new PulsarBodyPipe(validator as never)).toThrow(/defineTopic\(\) or defineRequest\(\)/u);
 });
 
+it("refuses another tenant's body in the pipe of a tenant's topic", async () => {
+  const topicPer = { of: (tenant: string) => tenant, subscription: "convert" };
+  const pipe = new PulsarBodyPipe(defineTopic({ name: "jobs", validator: z.string(), topicPer }).for("a"));
+  expect(await pipe.transform("a")).toBe("a");
+  await expect(pipe.transform("b")).rejects.toBeInstanceOf(UnprocessableEntityException);
+});
+
 it.for([
   [{}, UnprocessableEntityException, "The body does not match the schema."],
   [Buffer.from("{"), BadRequestException, "The body could not be parsed"],

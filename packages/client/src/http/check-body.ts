@@ -2,7 +2,12 @@
 
 import type { EncodedValue } from "../hidden-options/sending.ts";
 import { isJsonSchema } from "../schema/is-schema.ts";
-import { encodePublisherInput, type InputTarget } from "../schema/publishing/encode-input.ts";
+import {
+  encodePublisherInput,
+  type InputTarget,
+  type RefusedInput,
+  refusalOfTenant,
+} from "../schema/publishing/encode-input.ts";
 import type { Schema } from "../schema/schema.ts";
 import { invalidJson, schemaMismatch } from "./body-problems.ts";
 import { requireNoMisspeltField } from "./misspelt-field.ts";
@@ -26,16 +31,28 @@ interface RefusedBody {
   readonly isFault?: boolean;
 }
 
-/** Validates a body without a broker, and restores the dates and bigints that came as JSON. The schema must be loaded. */
-export function checkBody(target: InputTarget, body: unknown): AcceptedBody | RefusedBody {
-  if (!isJsonSchema(target.schema)) return encodeBody(body, target.schema);
-  const result = encodePublisherInput(target, body);
+/**
+ * Validates a body without a broker, and restores the dates and bigints that came as JSON. The schema must be loaded.
+ *
+ * @param topic the name of the topic that the value goes to, for the check of its tenant
+ */
+export function checkBody(target: InputTarget, body: unknown, topic?: string): AcceptedBody | RefusedBody {
+  if (!isJsonSchema(target.schema)) {
+    const result = encodeBody(body, target.schema);
+    const refused = result.problem === undefined ? refusalOfTenant(target, topic, body) : undefined;
+    return refused === undefined ? result : refusedBody(refused);
+  }
+  const result = encodePublisherInput(target, body, { topic });
   if (result.refusal === undefined) {
     const { schema, value, payload, key, source } = result;
     return { value, payload, source, encoded: { schema, value, payload, key } };
   }
   if (result.refusal === "syntax" && body instanceof Uint8Array) return { problem: invalidJson(result.cause as Error) };
-  return { problem: schemaMismatch(result.cause), isFault: result.refusal === "fault" };
+  return refusedBody(result);
+}
+
+function refusedBody({ refusal, cause }: RefusedInput): RefusedBody {
+  return { problem: schemaMismatch(cause), isFault: refusal === "fault" };
 }
 
 /** Encodes a body as it is. The schema must be loaded. */

@@ -1,5 +1,5 @@
 import { InvalidConfigurationError } from "@pulsewire/client";
-import { isDefinition, partsOf, type Resolved, topicNameOf } from "@pulsewire/protocol/internal";
+import { isDefinition, isFamily, partsOf, type Resolved, topicNameOf } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { type Decision, requireAllowed } from "../http/authorization.ts";
 import type { Callbacks } from "../http/callbacks.ts";
@@ -19,8 +19,14 @@ type TopicRules = Resolved<TopicRuleOptions, "allowTopics" | "authorize">;
 
 /** Reads the options that limit which topics a route's callers can reach. */
 export function readTopicRules(read: OptionReader<TopicRuleOptions>): TopicRules {
+  const allowTopics = read.checked("allowTopics", isTopicList, "an array of non-empty strings or topic definitions");
+  // A family's entry would let a caller who names the topic choose any tenant.
+  if (allowTopics?.some(isFamily)) {
+    const expected = "omitted, with a topic function that returns for(id) of the caller's tenant";
+    throw new InvalidConfigurationError("route options", [{ option: "allowTopics", given: "a family", expected }]);
+  }
   return {
-    allowTopics: read.checked("allowTopics", isTopicList, "an array of non-empty strings or topic definitions"),
+    allowTopics,
     allowScalableTopics: read.boolean("allowScalableTopics", read.has("allowTopics")),
     authorize: read.callback("authorize"),
   };

@@ -1,6 +1,6 @@
 import type { Producer, ProducerOptions, ProducerState } from "@pulsewire/client";
 import { NOT_EXCLUSIVE, resolveProducerOptions } from "@pulsewire/client/internal";
-import { topicNameOf } from "@pulsewire/protocol/internal";
+import { memberSubscriptionOf, partsOf, topicNameOf } from "@pulsewire/protocol/internal";
 import { tooMany } from "../http/problem-of.ts";
 import { refuseOption } from "../option-reader.ts";
 import type { Availability } from "./availability.ts";
@@ -39,6 +39,9 @@ export type CreateProducer<T> = (
   signal: AbortSignal,
 ) => Promise<Producer<T>>;
 
+/** Tenants' topics have their own limit, this multiple of `maxTopics`, so that they cannot evict the other producers. */
+const MEMBERS_PER_TOPIC = 10;
+
 /** An LRU pool with one lazily created producer per topic and definition. Only idle producers are evicted. */
 export class RouteProducers<T = Uint8Array> {
   readonly #availability: Availability;
@@ -46,6 +49,7 @@ export class RouteProducers<T = Uint8Array> {
   readonly #create: CreateProducer<T>;
   /** Keyed by `sharingKeyOf`, most recently used last. */
   readonly #producers: Map<string, RouteProducer<T>> = new Map();
+  readonly #members: WeakSet<RouteProducer<T>> = new WeakSet();
   #lastKey: string | undefined;
 
   constructor(availability: Availability, options: RouteProducersOptions, create: CreateProducer<T>) {
@@ -115,12 +119,14 @@ export class RouteProducers<T = Uint8Array> {
   }
 
   #add(key: string, topic: RouteTopic): RouteProducer<T> {
-    if (this.#producers.size >= this.#options.maxTopics) this.#evictIdle();
     const options = { ...this.#options.producer, topic };
     const name = topicNameOf(topic);
+    const isMember = memberSubscriptionOf(partsOf(topic), name) !== undefined;
+    if (this.#producers.size >= this.#options.maxTopics) this.#makeRoom(isMember);
     const create = (unwanted: AbortSignal): Promise<Producer<T>> =>
       this.#availability.attach((signal) => this.#create(options, signal), unwanted, name);
     const producer = new RouteProducer(name, create, options.maxPendingMessages);
+    if (isMember) this.#members.add(producer);
     this.#producers.set(key, producer);
     this.#lastKey = key;
     // Lets the next request retry. This one gets the error through its own promise.
@@ -130,8 +136,10 @@ export class RouteProducers<T = Uint8Array> {
     return producer;
   }
 
-  #evictIdle(): void {
-    const idle = [...this.#producers].find(([, producer]) => producer.isIdle);
+  #makeRoom(isMember: boolean): void {
+    const ofKind = [...this.#producers].filter(([, producer]) => this.#members.has(producer) === isMember);
+    if (ofKind.length < this.#options.maxTopics * (isMember ? MEMBERS_PER_TOPIC : 1)) return;
+    const idle = ofKind.find(([, producer]) => producer.isIdle);
     if (idle === undefined) throw tooMany(503, "Too many topics are in use.");
     const [key, producer] = idle;
     this.#producers.delete(key);

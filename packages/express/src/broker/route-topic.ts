@@ -1,6 +1,13 @@
-import type { Schema } from "@pulsewire/client";
+import { InvalidConfigurationError, type Schema } from "@pulsewire/client";
 import { applyDefinition } from "@pulsewire/client/internal";
-import { type DefinitionParts, isDefinition, isText, partsOf } from "@pulsewire/protocol/internal";
+import {
+  type DefinitionParts,
+  isDefinition,
+  isFamily,
+  isText,
+  partsOf,
+  wholeFamily,
+} from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 
 /** A topic's name or its definition. */
@@ -17,8 +24,14 @@ export function isTopicList(value: unknown): boolean {
   return Array.isArray(value) && value.every(isTopic);
 }
 
-/** Gives a name or a definition its full name. @param toName throws on an invalid name */
+/**
+ * Gives a name or a definition its full name.
+ *
+ * @param toName throws on an invalid name
+ * @throws InvalidConfigurationError for a whole family, because a request's body would then choose the tenant
+ */
 export function withFullName(topic: unknown, toName: (name: unknown) => string): RouteTopic {
+  if (isFamily(topic)) throw new InvalidConfigurationError("route options", [wholeFamily("topic")]);
   return isDefinition(topic) ? (topic as TopicDefinition).named(toName(topic.name)) : toName(topic);
 }
 

@@ -6,11 +6,14 @@ import {
   SHUTDOWN_PROBLEM,
   UNAVAILABLE_PROBLEM,
 } from "@pulsewire/client/internal";
+import { isInvalidTenantId } from "@pulsewire/protocol/internal";
 import { HttpProblem } from "./http-problem.ts";
 
 /** Maps a client error to an HttpProblem. Returns undefined for unknown errors. */
 export function problemOf(error: unknown, members?: Readonly<Record<string, unknown>>): HttpProblem | undefined {
   if (HttpProblem.isHttpProblem(error)) return error;
+  if (isInvalidTenantId(error))
+    return new HttpProblem(400, "INVALID_TOPIC_NAME", "Invalid tenant id.", { cause: error });
   const problem = PulsarError.isPulsarError(error) ? problemOfError(error) : undefined;
   return problem && toHttpProblem({ ...problem, members });
 }

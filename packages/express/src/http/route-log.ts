@@ -1,6 +1,6 @@
 import type { Logger, Message } from "@pulsewire/client";
 import { isOperatorFault, OperatorLog } from "@pulsewire/client/internal";
-import { silentLogger } from "@pulsewire/protocol/internal";
+import { escapedIdIn, isInvalidTenantId, silentLogger } from "@pulsewire/protocol/internal";
 import type { HttpProblem } from "./http-problem.ts";
 import { problemOf } from "./problem-of.ts";
 
@@ -59,9 +59,14 @@ export class RouteLog extends OperatorLog {
     const what = isAnswered ? `${name} lost a message that it had accepted` : `${name} failed`;
     const problem = problemOf(error);
     const { cause = error } = problem ?? {};
-    if (problem?.code === "TOPIC_NOT_FOUND" && isTopicOpen && !isAnswered) return;
+    // A tenant's topic is missing only if the cluster may not create it.
+    const isCallersTopic = isTopicOpen && escapedIdIn(String(Object(cause).topic)) === undefined;
+    if (problem?.code === "TOPIC_NOT_FOUND" && isCallersTopic && !isAnswered) return;
+    // A tenant's id should come from authentication, so an invalid one is the application's fault too.
+    const isFault =
+      problem === undefined ? !hasCallersStatus(error) : applicationFaults.has(problem) || isInvalidTenantId(cause);
     if (isOperatorFault(cause)) this.refusal(what, cause);
-    else if (problem === undefined ? !hasCallersStatus(error) : applicationFaults.has(problem)) {
+    else if (isFault) {
       this.failure("exception", "PULSEWIRE_CALLBACK_FAILED", what, cause);
     } else if (isAnswered || (problem !== undefined && isServersProblem(problem))) {
       const reason = problem === undefined ? error : (problem.cause ?? escaped(problem.message));

@@ -21,6 +21,9 @@ export interface PublishOptions<Topic = string, Body = unknown> {
    * The topic's name or definition, or a function that returns one. If callers can influence the result, also set
    * `allowTopics` or `authorize`. A definition validates the body, and sets the schema and the key.
    *
+   * With `topicPer`, return the caller's own topic: `(request) => jobs.for(request.user.tenant)`. It needs no
+   * `allowTopics`. A body of another tenant gets a 422, and the whole family is refused.
+   *
    * The name is validated before `authorize` runs. Whitespace, control characters, `%`, `..`, partition names and other
    * aliases get a 400.
    */

@@ -20,7 +20,7 @@ type Topics<Topic> = string | Topic | readonly (string | Topic)[];
 export interface SseOptions<Topic = string, Received = Message<Uint8Array>> {
   /**
    * One or more topics, partitioned or not, or a function that returns them. With a function, also set `allowTopics` or
-   * `authorize`, which is called for each topic.
+   * `authorize`, which is called for each topic. With `topicPer`, return `for(id)` of the caller's tenant instead.
    *
    * Give only names, or one definition and its `named()` copies. With a definition, `filter` and `map` get validated
    * values, and a page reads an event with the definition's `parse()`.

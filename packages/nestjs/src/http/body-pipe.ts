@@ -19,6 +19,7 @@ import {
   formatProblem,
   hasExactDecimals,
   invalidOption,
+  isFamily,
   partsOf,
 } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
@@ -52,12 +53,17 @@ export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, P
   readonly #name: string;
   readonly #parts: DefinitionParts;
 
-  /** @throws TypeError unless the argument is a definition */
+  /** @throws TypeError unless the argument is a definition, and not a whole family */
   constructor(definition: TopicDefinition<Value> | RequestDefinition<Value>) {
     const parts = partsOf(definition as unknown);
     if (parts === undefined) {
       const expected = "from defineTopic() or defineRequest(), as in new PulsarBodyPipe(orders)";
       throw new TypeError(formatProblem(invalidOption("the definition of a PulsarBodyPipe", definition, expected)));
+    }
+    if (isFamily(definition)) {
+      const expected =
+        "one without topicPer and the tenant's field, so that the body cannot choose the tenant; publish to for(id)";
+      throw new TypeError(formatProblem({ option: "the definition of a PulsarBodyPipe", given: "a family", expected }));
     }
     this.#name = definition.name;
     this.#parts = parts;
@@ -74,7 +80,7 @@ export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, P
       : undefined;
     if (rounding !== undefined) throw exceptionOf(rounding);
     await this.#parts.schema.load?.();
-    const result = checkBody(this.#parts, body);
+    const result = checkBody(this.#parts, body, this.#name);
     if (result.problem !== undefined) throw result.isFault ? this.#fault(result.problem) : exceptionOf(result.problem);
     const change = secondValidationProblemOf(this.#parts, body, result);
     if (change !== undefined) throw this.#fault(change);
