@@ -94,7 +94,7 @@ export class ProducerHandler implements SessionHandler {
         else this.#publishDefined(peer, publish, text, this.#definition);
         return;
       case "refused":
-        if (confirmsProbe(this.#definition, publish.context)) peer.send(KEY_GROUPS_REPLY);
+        if (confirmsProbe(this.topic, this.#definition, publish.context)) peer.send(KEY_GROUPS_REPLY);
         else peer.send(formatSendError(publish.code, publish.reason, publish.context));
         return;
       case "fatal":
@@ -127,7 +127,7 @@ export class ProducerHandler implements SessionHandler {
   #publishDefined(peer: Peer, given: Publish, text: string, definition: DefinitionParts): void {
     // A refused message uses up its sequence id, because the client counts every message to number its resends.
     const sequenceId = this.#lastSequenceId === undefined ? undefined : ++this.#lastSequenceId;
-    const publish = definedPublish(given, definition, (error) => this.#faults.onDefinitionFailed(error));
+    const publish = definedPublish(given, this.topic, definition, (error) => this.#faults.onDefinitionFailed(error));
     if (typeof publish === "string") {
       peer.send(formatSendError(8, definitionMismatchText(publish), given.context));
       return;

@@ -1,8 +1,11 @@
 import type { ProducerOptions, Schema } from "@pulsewire/client";
 import { definedRouting, schemaOfDefinition } from "@pulsewire/client/internal";
-import { type DefinitionParts, partitionOf, probeContextOf } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, memberSubscriptionOf, partitionOf, probeContextOf } from "@pulsewire/protocol/internal";
 import type { ProducerParameters } from "@pulsewire/protocol/websocket";
 import { RefusedError } from "../upgrade/refusal.ts";
+
+/** A batch goes to a single worker. Every page sends a batch size, so the client's default would never apply. */
+const TENANT_BATCH_SIZE = 16;
 
 /** @throws RefusedError 400 for a producer whose messages could not be validated, or would leave their key's partition */
 export function checkDefinedProducer(topic: string, given: ProducerParameters, definition: DefinitionParts): void {
@@ -12,6 +15,10 @@ export function checkDefinedProducer(topic: string, given: ProducerParameters, d
   if (given.encryptionKeys !== undefined) throw refused("encryption");
   if (definition.schema.split !== undefined || definition.schema.forTopic !== undefined) {
     throw refused("producers, because its schema needs more than the payload");
+  }
+  // Such a producer reconnects while it is idle, and so would recreate an erased tenant's topic.
+  if (given.initialSequenceId !== undefined && memberSubscriptionOf(definition, topic) !== undefined) {
+    throw refused("initialSequenceId on a tenant's topic");
   }
   if (definition.encodeWithKey === undefined) return;
   if (partitionOf(topic) >= 0) throw refused("publishing to one partition, because the key chooses it");
@@ -25,7 +32,14 @@ export function definedProducerOptions(
   options: ProducerOptions,
   definition: DefinitionParts,
 ): Partial<ProducerOptions> {
+  const subscription = memberSubscriptionOf(definition, options.topic);
   return {
+    ...(subscription !== undefined && {
+      initialSubscriptionName: subscription,
+      ...(options.batchingEnabled && {
+        batchingMaxMessages: Math.min(options.batchingMaxMessages ?? TENANT_BATCH_SIZE, TENANT_BATCH_SIZE),
+      }),
+    }),
     schema: forEncodedValues(schemaOfDefinition(definition)),
     // Every page sends a hashingScheme, so it is only a default.
     ...definedRouting(options.topic, definition, options),
@@ -35,11 +49,20 @@ export function definedProducerOptions(
 }
 
 /** Whether `context` is a producer's probe, and the definition has every option that it names. */
-export function confirmsProbe(definition: DefinitionParts | undefined, context: string | undefined): boolean {
+export function confirmsProbe(
+  topic: string,
+  definition: DefinitionParts | undefined,
+  context: string | undefined,
+): boolean {
   const { keyGroups, hashingScheme } = definition ?? {};
-  if (keyGroups !== undefined && context === probeContextOf(keyGroups, undefined)) return true;
-  if (hashingScheme === undefined) return false;
-  return context === probeContextOf(undefined, hashingScheme) || context === probeContextOf(keyGroups, hashingScheme);
+  const subscription = memberSubscriptionOf(definition, topic);
+  const probes = [undefined, keyGroups].flatMap((groups) =>
+    [undefined, hashingScheme].flatMap((scheme) =>
+      [undefined, subscription].map((name) => probeContextOf(groups, scheme, name)),
+    ),
+  );
+  // The first names no option.
+  return context !== undefined && probes.indexOf(context) > 0;
 }
 
 /** Registers what `schema` does, and takes the payloads that it has already encoded. */

@@ -22,6 +22,7 @@ const REASONS: Readonly<Record<RefusedInput["refusal"], string>> = {
  */
 export function definedPublish(
   publish: Publish,
+  topic: string,
   definition: DefinitionParts,
   onFault: (error: unknown) => void,
 ): Publish | string {
@@ -32,7 +33,7 @@ export function definedPublish(
   const exceeded = hasValidator(definition.schema) ? exceededJsonLimit(publish.payload) : undefined;
   if (exceeded !== undefined) return exceeded;
   // The payload is encoded again, so that no consumer sees a field that the validator strips.
-  const result = encodePublisherInput(definition, publish.payload, { refusesNull: true });
+  const result = encodePublisherInput(definition, publish.payload, { refusesNull: true, topic });
   if (result.refusal === "fault") onFault(result.cause);
   if (result.refusal !== undefined) return reasonOfRefusal(result);
   // The caller's key is not compared, because the validator may generate the key's field on each run.

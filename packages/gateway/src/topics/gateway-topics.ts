@@ -1,6 +1,6 @@
 import type { TopicDeclaration } from "@pulsewire/client";
 import { BOTH, OptionReader, pageNeed, topicNeed } from "@pulsewire/client/internal";
-import { isNonPersistent } from "@pulsewire/protocol/internal";
+import { isNonPersistent, memberSubscriptionOf } from "@pulsewire/protocol/internal";
 import type { GatewayOptions } from "../options/gateway-options.ts";
 import { deadLetterSubscriptionOf, isTopicList, readTopicEntries, type TopicEntry } from "./topic-entries.ts";
 
@@ -35,7 +35,9 @@ export function gatewayTopics<Options extends Pick<GatewayOptions, "allowTopics"
 function needOf(name: string, entry: TopicEntry, retainers: readonly string[]): TopicDeclaration {
   const takesDeadLetters = entry.definition === undefined && retainers.length > 0;
   const actions = entry.publish || takesDeadLetters ? BOTH : (["consume"] as const);
-  const subscriptions = [...new Set([...namedSubscriptions(entry), ...(takesDeadLetters ? retainers : [])])];
+  const initial = entry.publish ? memberSubscriptionOf(entry.definition, name) : undefined;
+  const created = takesDeadLetters ? retainers : initial === undefined ? [] : [initial];
+  const subscriptions = [...new Set([...namedSubscriptions(entry), ...created])];
   if (subscriptions.length === 0) return pageNeed(entry.topic, actions);
   return { ...topicNeed(entry.topic, actions), subscriptions: isNonPersistent(name) ? [] : subscriptions };
 }

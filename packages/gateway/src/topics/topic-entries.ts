@@ -6,12 +6,14 @@ import {
   DEAD_LETTER_SUFFIX,
   type DefinitionParts,
   isDefinition,
+  isFamily,
   isRecord,
   isText,
   partsOf,
   subscriptionInCopyTopic,
   topicNameOf,
   unlessThrown,
+  wholeFamily,
   withoutPartitionSuffix,
 } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
@@ -56,6 +58,7 @@ export function readTopicEntries(list: TopicList, subject: string): ReadonlyMap<
       throw invalid(quoted, 'names, not patterns (list each topic, or pass "any" and check the name in "authorize")');
     }
     if (entry.definition?.reply !== undefined) throw invalid("a request", "names, or definitions from defineTopic()");
+    if (isFamily(entry.topic)) throw new InvalidConfigurationError(subject, [wholeFamily("allowTopics")]);
     const earlier = entries.get(name) ?? entry;
     if (earlier.definition && entry.definition && earlier.definition !== entry.definition) {
       throw invalid(`${name} twice`, "a list with one definition for each topic");

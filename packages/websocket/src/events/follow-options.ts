@@ -1,5 +1,6 @@
-import { partsOf } from "@pulsewire/protocol/internal";
+import { isFamily, partsOf, wholeFamily } from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
+import { InvalidConfigurationError } from "../errors.ts";
 import { OptionReader } from "../options/option-reader.ts";
 import type { StateChange } from "../session/session.ts";
 import type { TokenSource } from "../session/token.ts";
@@ -78,6 +79,8 @@ export interface FollowEventsOptions<Value = string> {
 
 /** Returns the absolute URL. @throws InvalidConfigurationError listing every invalid option */
 export function checkOptions(url: string | URL, options: unknown): URL {
+  if (isFamily(Object(options).topic))
+    throw new InvalidConfigurationError("followEvents options", [wholeFamily("topic")]);
   const read = new OptionReader("followEvents options", options);
   const check = (name: string, isValid: (value: unknown) => boolean, expected: string): unknown =>
     read.value(name, undefined, (value): value is unknown => isValid(value), expected);

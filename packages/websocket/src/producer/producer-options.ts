@@ -1,6 +1,7 @@
 import {
   type AnyDefinition,
   type KeyedEncode,
+  memberSubscriptionOf,
   partsOf,
   probeContextOf,
   type Resolved,
@@ -86,11 +87,16 @@ export function resolveProducerOptions<T>(
   given: ProducerOptions<T, string | AnyDefinition>,
 ): ResolvedProducerOptions<T> {
   const options = new OptionReader("producer options", applyDefinition(given));
-  const { encodeWithKey, keyGroups, hashingScheme } = partsOf(given?.topic) ?? {};
+  const parts = partsOf(given?.topic);
+  const { encodeWithKey, keyGroups, hashingScheme } = parts ?? {};
+  const topic = readTopic(options);
+  // Only the gateway can create it with the topic, also after an erase. The gateway checks each value's tenant too.
+  const subscription = memberSubscriptionOf(parts, topic.name);
   const resolved: ResolvedProducerOptions<T> = {
-    topic: readTopic(options),
+    topic,
     encodeWithKey,
-    probeContext: keyGroups || hashingScheme ? probeContextOf(keyGroups, hashingScheme) : undefined,
+    probeContext:
+      keyGroups || hashingScheme || subscription ? probeContextOf(keyGroups, hashingScheme, subscription) : undefined,
     name: options.text("name"),
     schema: readSchema<T>(options),
     sendTimeoutMs: options.range("sendTimeoutMs", 30_000, 0),
