@@ -143,7 +143,7 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     const topic = topicNameOf(given);
     return isScalable(topic)
       ? this.#unsupported("removeTopic()", "close the consumer")
-      : super.removeTopic(topic, options);
+      : super.removeTopic(given, options);
   }
 
   #isQueue(topic: string): boolean {

@@ -2,9 +2,11 @@ import {
   type AnyDefinition,
   type DefinitionParts,
   isDefinition,
+  isFamily,
   partsOf,
   unregisteredSchema,
   type WithNames,
+  wholeFamily,
   withoutDefinitions,
 } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../errors.ts";
@@ -51,9 +53,15 @@ export function applyDefinition<Options>(subject: string, options: Options): Wit
   );
 }
 
-/** Returns the name of a topic that joins a consumer. @throws InvalidConfigurationError for another schema's definition */
+/** @throws InvalidConfigurationError for a whole family, whose name would reach only its plain topic */
+export function refuseFamily(call: string, topic: unknown): void {
+  if (isFamily(topic)) throw new InvalidConfigurationError(`${call} arguments`, [wholeFamily("topic")]);
+}
+
+/** Returns the name of a topic that joins a consumer. @throws InvalidConfigurationError for a family, or another schema */
 export function nameOfAdded(topic: string | AnyDefinition, schema: Schema<unknown>): string {
   if (!isDefinition(topic)) return topic;
+  refuseFamily("addTopic()", topic);
   if (schemaOfDefinition(partsOf(topic)) === schema) return topic.name;
   const expected = "a name, or a named() copy of the consumer's definition";
   throw new InvalidConfigurationError("addTopic() arguments", [

@@ -22,7 +22,7 @@ import {
   refusePartialResume,
   refuseSelection,
 } from "../../options/call-options.ts";
-import { nameOfAdded } from "../../schema/definition-schema.ts";
+import { nameOfAdded, refuseFamily } from "../../schema/definition-schema.ts";
 import { type ConsumerStatistics, sumConsumerStatistics } from "../../statistics/consumer-statistics.ts";
 import { rejectOperation } from "../../transaction/transaction-work.ts";
 import { BaseConsumer } from "../base-consumer.ts";
@@ -448,7 +448,10 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
     const { unsubscribe = false, signal } = options;
     const { closedWith } = this.#queue;
     return closedWith === undefined
-      ? publicCall(signal, () => this.attachments.removeTopic(topicNameOf(topic), unsubscribe, signal))
+      ? publicCall(signal, async () => {
+          refuseFamily("removeTopic()", topic);
+          return this.attachments.removeTopic(topicNameOf(topic), unsubscribe, signal);
+        })
       : rejected(closedWith);
   }
 
