@@ -1,13 +1,19 @@
 import { InvalidMessageError, type ProducerMessage } from "@pulsewire/client";
 import { copyBytes, sendableProperties } from "@pulsewire/client/internal";
-import { contextFieldsOf, isRecord, showValue, unknownFieldMessage } from "@pulsewire/protocol/internal";
+import { contextFieldsOf, isRecord, MAX_TIMER_MS, showValue, unknownFieldMessage } from "@pulsewire/protocol/internal";
 
 const BRAND: unique symbol = Symbol.for("pulsewire.nestjs.record");
 
-/** The client's message fields, plus a request timeout. */
+/** The client's message fields, plus the timeouts of one call. */
 export type PulsarRecordOptions = Omit<ProducerMessage<unknown>, "value" | "encryptionContext"> & {
   /** Milliseconds that `send()` waits for each reply. Defaults to the proxy's setting. */
   readonly requestTimeoutMs?: number | undefined;
+  /**
+   * Milliseconds until an event's call rejects with TimeoutError, including the time to connect. The event may still be
+   * stored. Other calls keep waiting, and the producer's own `sendTimeoutMs` still applies. `emitBatch()` takes the
+   * shortest of its records. Default none, minimum 1.
+   */
+  readonly sendTimeoutMs?: number | undefined;
 };
 
 const FIELDS: ReadonlySet<string> = new Set(
@@ -25,6 +31,7 @@ const FIELDS: ReadonlySet<string> = new Set(
     disableReplication: true,
     schema: true,
     requestTimeoutMs: true,
+    sendTimeoutMs: true,
   } satisfies Record<keyof PulsarRecordOptions, true>),
 );
 
@@ -49,7 +56,7 @@ export class PulsarRecord<T = unknown> {
    * message.
    *
    * @throws TypeError if a property of your own has that prefix
-   * @throws InvalidMessageError for an unknown field
+   * @throws InvalidMessageError for an unknown field, or an invalid `sendTimeoutMs`
    */
   constructor(value: T, options: PulsarRecordOptions = {}) {
     checkFields(options);
@@ -65,6 +72,10 @@ function checkFields(options: unknown): void {
     throw new InvalidMessageError(
       `a record's options must be an object such as { key }, got ${showValue(options, true)}`,
     );
+  }
+  const { sendTimeoutMs = 1 } = options;
+  if (typeof sendTimeoutMs !== "number" || !(sendTimeoutMs >= 1 && sendTimeoutMs <= MAX_TIMER_MS)) {
+    throw new InvalidMessageError(`sendTimeoutMs must be from 1 to ${MAX_TIMER_MS}, got ${showValue(sendTimeoutMs)}`);
   }
   for (const field in options) {
     if (FIELDS.has(field) || options[field] === undefined) continue;

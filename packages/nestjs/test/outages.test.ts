@@ -93,6 +93,24 @@ describe.concurrent.for(["down", "silent"] as const)("while the broker is %s", (
     expect(await stored("orders")).toEqual(["1", "2"]);
   });
 
+  it("a call's own sendTimeoutMs fails only that call, and says if its event may be stored", async (test) => {
+    const { client, fail, stored } = await setUp(test);
+    const proxy = createProxy(test, { client, producer: { sendTimeoutMs: NEVER_MS } });
+    const withTimeout = (value: number) => new PulsarRecord(value, { sendTimeoutMs: 50 });
+    await lastValueFrom(proxy.emit("orders", 1));
+    const fault = fail();
+    const waiting = lastValueFrom(proxy.emit("orders", 2));
+    const unknown = { ...TIMEOUT, message: expect.stringMatching(/after 50 ms .* may still be stored$/u) };
+    await expect(lastValueFrom(proxy.emit("orders", withTimeout(3)))).rejects.toMatchObject(unknown);
+    await expect(lastValueFrom(proxy.emitBatch("orders", [4, withTimeout(5)]))).rejects.toMatchObject(unknown);
+    await expect(lastValueFrom(proxy.emit("new", withTimeout(1)))).rejects.toThrow(/after 50 ms .*new$/u);
+    fault.remove();
+    await waiting;
+    await lastValueFrom(proxy.emit("new", 2));
+    expect(await stored("new")).toEqual(["2"]);
+    expect(() => new PulsarRecord(1, { sendTimeoutMs: 0 })).toThrow("sendTimeoutMs must be from 1");
+  });
+
   it("a reply stream continues after recovery, without gaps or duplicates", async (test) => {
     const { client, fail } = await setUp(test);
     const values = new Subject<number>();

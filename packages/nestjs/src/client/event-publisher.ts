@@ -25,8 +25,14 @@ export class EventPublisher {
     this.#settingsOf = settingsOf;
   }
 
-  publish(to: Destination, message: ProducerMessage<unknown>, transaction?: Transaction): Promise<MessageId> {
-    return this.#use(to, transaction, (producer, options) => producer.send(message, options));
+  /** @param callTimeoutMs fails only this call, whereas the producer's send timeout fails all its pending events */
+  publish(
+    to: Destination,
+    message: ProducerMessage<unknown>,
+    transaction?: Transaction,
+    callTimeoutMs?: number,
+  ): Promise<MessageId> {
+    return this.#use(to, transaction, (producer, options) => producer.send(message, options), callTimeoutMs);
   }
 
   /** Resolves with each message's result. Rejects only if none was sent. */
@@ -34,12 +40,15 @@ export class EventPublisher {
     to: Destination,
     messages: readonly ProducerMessage<unknown>[],
     transaction?: Transaction,
+    callTimeoutMs?: number,
   ): Promise<readonly PromiseSettledResult<MessageId>[]> {
-    return this.#use(to, transaction, (producer, options) => sendAll(producer, messages, options));
+    return this.#use(to, transaction, (producer, options) => sendAll(producer, messages, options), callTimeoutMs);
   }
 
-  async #use<T>(to: Destination, transaction: Transaction | undefined, send: Send<T>): Promise<T> {
-    const timeoutMs = this.#producers.has(to) ? 0 : (this.#settingsOf(to.topic).sendTimeoutMs ?? 0);
+  async #use<T>(to: Destination, transaction: Transaction | undefined, send: Send<T>, callTimeoutMs = 0): Promise<T> {
+    const connectMs = this.#producers.has(to) ? 0 : (this.#settingsOf(to.topic).sendTimeoutMs ?? 0);
+    // 0 means no limit.
+    const timeoutMs = Math.min(connectMs || callTimeoutMs, callTimeoutMs || connectMs);
     this.#pending += 1;
     try {
       if (timeoutMs > 0) return await this.#connectAndSend(to, send, timeoutMs, transaction);
@@ -66,9 +75,13 @@ export class EventPublisher {
     transaction: Transaction | undefined,
   ): Promise<T> {
     const { topic } = to;
-    const onTimeout = (): Error =>
-      new TimeoutError(`timed out after ${timeoutMs} ms connecting and publishing to ${topic}`, { topic });
     let sent: Promise<T> | undefined;
+    const onTimeout = (): Error => {
+      const outcome = sent === undefined ? "" : "; the event may still be stored";
+      return new TimeoutError(`timed out after ${timeoutMs} ms connecting and publishing to ${topic}${outcome}`, {
+        topic,
+      });
+    };
     return withDeadline({ clock: systemClock, timeoutMs, onTimeout }, (signal) =>
       untilAborted(signal, () =>
         this.#producers.use(to, (producer) => {

@@ -237,7 +237,7 @@ export class PulsarClientProxy extends ClientProxy {
   async requestFrom<Input, Reply>(
     request: RequestDefinition<unknown, Input, Reply>,
     value: NoInfer<Input>,
-    options?: Omit<PulsarRecordOptions, "schema">,
+    options?: Omit<PulsarRecordOptions, "schema" | "sendTimeoutMs">,
   ): Promise<Reply> {
     let replies: Observable<Reply>;
     this.#wantsOneReply = true;
@@ -254,7 +254,7 @@ export class PulsarClientProxy extends ClientProxy {
   streamFrom<Input, Reply>(
     request: RequestDefinition<unknown, Input, Reply>,
     value: NoInfer<Input>,
-    options?: Omit<PulsarRecordOptions, "schema">,
+    options?: Omit<PulsarRecordOptions, "schema" | "sendTimeoutMs">,
   ): Observable<Reply> {
     const record = new PulsarRecord(value, { ...options });
     wanted.set(record.options, this.#wantsOneReply ? "last reply" : "stream");
@@ -385,7 +385,10 @@ export class PulsarClientProxy extends ClientProxy {
     // Every event and request waits here for one microtask, or it would overtake a batch whose turn has just come.
     await this.#batchTurn;
     const { client, events } = this.#opened();
-    const messageId = await publishEvent(client, (transaction) => events.publish(to, message, transaction));
+    const { sendTimeoutMs } = toRecord(packet.data).options;
+    const messageId = await publishEvent(client, (transaction) =>
+      events.publish(to, message, transaction, sendTimeoutMs),
+    );
     return { topic: message[ROUTED]?.topic ?? topic, messageId } as T;
   }
 
@@ -393,18 +396,22 @@ export class PulsarClientProxy extends ClientProxy {
   async #dispatchEvents(pattern: unknown, events: readonly unknown[]): Promise<PulsarReceipt[]> {
     const invalid: unknown[] = [];
     let to: Destination | undefined;
+    let timeoutMs: number | undefined;
     const messages = events.flatMap((data) => {
       try {
         const packet = this.#packetOf(pattern, withOwnBytes(data));
         to ??= this.#destinationOf(packet.pattern, "topic");
         announce(to.topic, false);
+        const { sendTimeoutMs } = toRecord(data).options;
+        if (sendTimeoutMs !== undefined) timeoutMs = Math.min(sendTimeoutMs, timeoutMs ?? sendTimeoutMs);
         return this.#messageOf(packet, to, undefined);
       } catch (error) {
         invalid.push(error);
         return [];
       }
     });
-    const publishing = to && messages.length > 0 ? this.#publishEvents(pattern, to, messages) : Promise.resolve([]);
+    const publishing =
+      to && messages.length > 0 ? this.#publishEvents(pattern, to, messages, timeoutMs) : Promise.resolve([]);
     if (invalid.length === 0) return publishing;
     // An invalid event fails the call at once. The others are still published, and report their own errors.
     publishing.catch(() => {});
@@ -418,12 +425,13 @@ export class PulsarClientProxy extends ClientProxy {
     pattern: unknown,
     to: Destination,
     messages: readonly MarkedMessage[],
+    timeoutMs: number | undefined,
   ): Promise<PulsarReceipt[]> {
     let results: readonly PromiseSettledResult<MessageId>[];
     try {
       await this.#batchTurn;
       const { client, events } = this.#opened();
-      results = await publishEvent(client, (transaction) => events.publishMany(to, messages, transaction));
+      results = await publishEvent(client, (transaction) => events.publishMany(to, messages, transaction, timeoutMs));
     } catch (reason) {
       results = messages.map(() => ({ status: "rejected", reason }));
     }
@@ -475,7 +483,7 @@ export class PulsarClientProxy extends ClientProxy {
 
   #messageOf(packet: ReadPacket, to: Destination, own: Readonly<Record<string, string>> | undefined): MarkedMessage {
     const record = toRecord(packet.data);
-    const { requestTimeoutMs: _, properties, ...options } = record.options;
+    const { requestTimeoutMs: _, sendTimeoutMs: _send, properties, ...options } = record.options;
     const isEncoded = to.definition !== undefined || options.schema !== undefined || this.#options.hasSchema(to.topic);
     // A schema says what the value is, and rejects a wrapper.
     if (!isEncoded) {
