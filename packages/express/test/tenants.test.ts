@@ -117,6 +117,21 @@ it.each([false, true])("streams and resumes only the caller's own jobs (shared: 
   expect((await fetch(`${url}?as=`)).status).toBe(400);
 });
 
+it("keeps a new tenant's job, also after its topic was deleted", async () => {
+  const { pulsar, app, jobs, topic, url } = await setUp();
+  app.post("/", pulsar.publish({ topic }));
+  const { name } = jobs.for("a");
+  for (const _ of [1, 2]) {
+    expect((await post(`${url}?as=a`, { tenant: "a" })).status).toBe(202);
+    // A subscription that is created only now would start after the job.
+    const options = { topic: jobs.for("a"), subscription, subscriptionInitialPosition: "Latest" } as const;
+    const consumer = await pulsar.client.subscribe(options);
+    expect((await consumer.receive()).value).toEqual({ tenant: "a", n: 1 });
+    await consumer.close();
+    broker.broker.deleteTopic(name);
+  }
+});
+
 it("pulls one tenant's jobs", async () => {
   const { pulsar, app, jobs, topic, url } = await setUp();
   app.post("/", pulsar.publish({ topic }));

@@ -1,11 +1,8 @@
 import type { ProducerOptions, Schema } from "@pulsewire/client";
-import { definedRouting, schemaOfDefinition } from "@pulsewire/client/internal";
+import { definedRouting, schemaOfDefinition, TENANT_BATCH_SIZE } from "@pulsewire/client/internal";
 import { type DefinitionParts, memberSubscriptionOf, partitionOf, probeContextOf } from "@pulsewire/protocol/internal";
 import type { ProducerParameters } from "@pulsewire/protocol/websocket";
 import { RefusedError } from "../upgrade/refusal.ts";
-
-/** A batch goes to a single worker. Every page sends a batch size, so the client's default would never apply. */
-const TENANT_BATCH_SIZE = 16;
 
 /** @throws RefusedError 400 for a producer whose messages could not be validated, or would leave their key's partition */
 export function checkDefinedProducer(topic: string, given: ProducerParameters, definition: DefinitionParts): void {
@@ -15,10 +12,6 @@ export function checkDefinedProducer(topic: string, given: ProducerParameters, d
   if (given.encryptionKeys !== undefined) throw refused("encryption");
   if (definition.schema.split !== undefined || definition.schema.forTopic !== undefined) {
     throw refused("producers, because its schema needs more than the payload");
-  }
-  // Such a producer reconnects while it is idle, and so would recreate an erased tenant's topic.
-  if (given.initialSequenceId !== undefined && memberSubscriptionOf(definition, topic) !== undefined) {
-    throw refused("initialSequenceId on a tenant's topic");
   }
   if (definition.encodeWithKey === undefined) return;
   if (partitionOf(topic) >= 0) throw refused("publishing to one partition, because the key chooses it");
@@ -32,14 +25,11 @@ export function definedProducerOptions(
   options: ProducerOptions,
   definition: DefinitionParts,
 ): Partial<ProducerOptions> {
-  const subscription = memberSubscriptionOf(definition, options.topic);
+  const isMember = memberSubscriptionOf(definition, options.topic) !== undefined;
+  const { batchingEnabled, batchingMaxMessages = TENANT_BATCH_SIZE } = options;
   return {
-    ...(subscription !== undefined && {
-      initialSubscriptionName: subscription,
-      ...(options.batchingEnabled && {
-        batchingMaxMessages: Math.min(options.batchingMaxMessages ?? TENANT_BATCH_SIZE, TENANT_BATCH_SIZE),
-      }),
-    }),
+    // A page always sends a batch size, so a default would never apply.
+    ...(isMember && batchingEnabled && { batchingMaxMessages: Math.min(batchingMaxMessages, TENANT_BATCH_SIZE) }),
     schema: forEncodedValues(schemaOfDefinition(definition)),
     // Every page sends a hashingScheme, so it is only a default.
     ...definedRouting(options.topic, definition, options),

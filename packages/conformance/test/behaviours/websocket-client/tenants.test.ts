@@ -20,7 +20,6 @@ onEachBroker("a page and a tenant's topic", (behaviour) => {
     const gateway = await serveGateway({ client, allowTopics });
     context.onEnd(gateway.close);
     const page = connectWebSocket(context, { serviceUrl: gateway.url });
-    await expect(page.createProducer({ topic, initialSequenceId: 0 })).rejects.toMatchObject({ code: "NOT_ALLOWED" });
     const producer = await page.createProducer({ topic, batchingEnabled: true, batchingMaxPublishDelayMs: 200 });
     await expect(producer.send({ value: { tenant: "other" } })).rejects.toThrow("the topic's tenant");
     await producer.send({ value: { tenant } });
