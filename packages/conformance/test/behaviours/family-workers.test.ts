@@ -242,7 +242,7 @@ for (const [name, start] of Object.entries(familyInstances)) {
 
 onEachBroker("a worker of a family", (behaviour) => {
   behaviour("hears of a new tenant at once, even if the names are too long for a pattern", async (context) => {
-    const long = { ...context, topic: `${context.topic}-${"long".repeat(15)}` } as Context;
+    const long = { topic: `${context.topic}-${"long".repeat(15)}` };
     const proxy = await context.startProxy();
     const updated = new Deferred<void>();
     proxy.onFrame(({ command }) => {

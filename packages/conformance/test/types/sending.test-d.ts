@@ -114,7 +114,7 @@ it("keeps `this` and the options in a client's mocks", () => {
   client.subscribe = function (options) {
     return [options.subscription.length, this.state] as never;
   };
-  client.createWorker = ({ topic, subscription, batch }) => [topic, subscription.length, batch] as never;
+  client.createWorker = ({ topic, subscription, batch }) => [topic, subscription?.length, batch] as never;
   void class extends PulsarClient {
     override subscribe(_options: { subscription: string }) {
       return some<never>();
