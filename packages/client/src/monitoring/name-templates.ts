@@ -1,5 +1,6 @@
-// Random names would add series and span names with every restart, so telemetry groups them under a template. Span
-// attributes keep the full name.
+// Random names would add series and span names with every restart, and a family's members with every tenant. So
+// telemetry groups them under a template. Span attributes keep the full name.
+import { memberTemplateOf } from "@pulsewire/protocol/internal";
 
 const UUID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
@@ -12,9 +13,13 @@ const RANDOM_SUBSCRIPTION = new RegExp(
   "u",
 );
 
-/** Replaces the random part of a temporary topic's name with `{id}`. Returns any other name unchanged. */
+export function isTemporaryTopic(topic: string): boolean {
+  return TEMPORARY_TOPIC.test(topic);
+}
+
+/** Replaces a tenant's id, or the random part of a temporary topic's name, with `{id}`. Other names are unchanged. */
 export function topicTemplateOf(topic: string): string {
-  return topic.replace(TEMPORARY_TOPIC, "{id}");
+  return memberTemplateOf(topic).replace(TEMPORARY_TOPIC, "{id}");
 }
 
 /** Replaces the random part of a generated subscription name with `{id}`. Returns any other name unchanged. */

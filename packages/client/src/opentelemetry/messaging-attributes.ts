@@ -2,7 +2,7 @@ import type { Attributes } from "@opentelemetry/api";
 import { parseServiceUrl } from "@pulsewire/protocol";
 import { parentTopicOf, partitionOf } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
-import { subscriptionTemplateOf, topicTemplateOf } from "../monitoring/name-templates.ts";
+import { isTemporaryTopic, subscriptionTemplateOf, topicTemplateOf } from "../monitoring/name-templates.ts";
 
 /** Used as both the operation name and the operation type in the semantic conventions. */
 export type Operation = "send" | "receive" | "process";
@@ -55,14 +55,16 @@ function destinationAttributes(topic: string): Attributes {
   return template === topic ? { "messaging.destination.name": topic } : { "messaging.destination.template": template };
 }
 
-/** Unlike metrics, spans also have the random names. */
+/** Unlike metrics, spans also have the random names and the tenants' ids. */
 export function spanAttributes(operation: Operation, actor: Actor): Attributes {
   const { topic, subscription, clientId } = actor;
   const attributes = operationAttributes(operation, actor);
   if (topic !== undefined && "messaging.destination.template" in attributes) {
     attributes["messaging.destination.name"] = parentTopicOf(topic);
-    attributes["messaging.destination.temporary"] = true;
-    attributes["messaging.destination.anonymous"] = true;
+    if (isTemporaryTopic(parentTopicOf(topic))) {
+      attributes["messaging.destination.temporary"] = true;
+      attributes["messaging.destination.anonymous"] = true;
+    }
   }
   if (subscription !== undefined) attributes["messaging.destination.subscription.name"] = subscription;
   if (clientId !== undefined) attributes["messaging.client.id"] = clientId;

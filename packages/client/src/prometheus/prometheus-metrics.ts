@@ -1,4 +1,4 @@
-import { invalidOption, isScalable, parentTopicOf } from "@pulsewire/protocol/internal";
+import { invalidOption, isScalable, parentTopicOf, parseMemberName } from "@pulsewire/protocol/internal";
 import type { PulsarClient } from "../client.ts";
 import type { StatisticsEvent } from "../client-parts/events.ts";
 import { InvalidConfigurationError } from "../errors.ts";
@@ -105,9 +105,10 @@ export class PrometheusMetrics {
   }
 
   #count({ of, topic, subscription, statistics }: StatisticsEvent): void {
-    for (const [part, own] of partsOf(topic, statistics)) {
-      this.#totals.add(of, part, labelsOf(part, subscription), countsOf(own));
-    }
+    const parts = partsOf(topic, statistics);
+    for (const [part, own] of parts) this.#totals.add(of, part, labelsOf(part, subscription), countsOf(own));
+    // Tenants come and go without limit, and one that returns counts from zero.
+    this.#totals.forget(of, (part) => !parts.has(part) && parseMemberName(part) !== undefined);
   }
 }
 

@@ -32,6 +32,12 @@ export class RunningTotals {
     }
   }
 
+  /** Drops the last counts of the parts that have gone. Their increases stay in the totals. */
+  forget(source: object, isGone: (part: string) => boolean): void {
+    const parts = this.#seen.get(source);
+    for (const part of parts?.keys() ?? []) if (isGone(part)) parts?.delete(part);
+  }
+
   samples(name: string): Metric["samples"] {
     return [...this.#series.values()].flatMap(({ labels, totals }) => {
       const value = totals.get(name);

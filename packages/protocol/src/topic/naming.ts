@@ -132,6 +132,12 @@ export function escapedIdIn(name: string): string | undefined {
   return /=([\w.:-]+)=(?:-partition-\d+)?$/.exec(name)?.[1];
 }
 
+/** Replaces the tenant's id with `{id}`, and keeps any suffix. Returns a name outside a family unchanged. */
+export function memberTemplateOf(name: string): string {
+  const member = parseMemberName(name);
+  return member === undefined ? name : `${memberTopicOf(member.family, "{id}")}${member.suffix}`;
+}
+
 /** Whether the names of members could be derived from this one, and told apart from it. */
 export function isFamilyName(name: string): boolean {
   return !/(?:=|-partition-)[^/]*$|-(?:DLQ|RETRY)$/.test(name);
