@@ -9,7 +9,8 @@ import { type PullOptions, type ResolvedPullOptions, resolvePullOptions } from "
 import { type ResolvedSseOptions, resolveSharedSseOptions, type SharedSseOptions } from "./sse/sse-options.ts";
 
 /**
- * Returns what `pulsar.publish(options)` needs. A `topic` function needs `allowTopics`.
+ * Returns what `pulsar.publish(options)` needs. A `topic` function needs `allowTopics`. If it picks a tenant's topic, list
+ * the family instead, as in `{ topic: jobs, actions: ["produce"] }`.
  *
  * @throws InvalidConfigurationError listing every invalid option
  */
@@ -55,6 +56,7 @@ export function pullNeeds({ allow }: ResolvedPullOptions): TopicDeclaration[] {
 
 function requireListed(needs: TopicDeclaration[]): TopicDeclaration[] {
   if (needs.length > 0) return needs;
-  const expected = "set for a topic function; otherwise list the namespace, as in { namespace, actions }";
+  const expected =
+    "set for a topic function; otherwise list the namespace, as in { namespace, actions }, or a family, as in { topic, actions }";
   throw new InvalidConfigurationError("route options", [invalidOption("allowTopics", undefined, expected)]);
 }

@@ -1,7 +1,7 @@
 // Validates topic declarations and merges those of the same topic.
 
 import { InvalidConfigurationError, type OptionProblem, type TopicDeclaration } from "@pulsewire/client";
-import { declaredTopicOf, OptionReader } from "@pulsewire/client/internal";
+import { declaredTopicOf, familyOf, OptionReader } from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   invalidOption,
@@ -89,6 +89,10 @@ export function readDeclarations(
       const path = `${pathOf(index)}.subscriptions[${position}]`;
       readSubscription(readerOf(path, typeof one === "string" ? { name: one } : one), declared);
     }
+    // A tenant's jobs only wait in a topic that has the family's subscription.
+    const family = familyOf(isDefinition(declaration) ? declaration : declaration.topic);
+    const own = read.text("familySubscription") ?? family?.subscription;
+    if (own !== undefined) readSubscription(readerOf(pathOf(index), { name: own }), declared);
     read.skip(...ROLE_FIELDS);
     read.finish();
   }

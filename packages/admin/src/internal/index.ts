@@ -16,5 +16,5 @@ export { type ClusterNeeds, readCluster } from "../roles/cluster-declaration.ts"
 export { planCluster } from "../roles/plan-cluster.ts";
 export { POLICY_PROBLEM_KINDS, type PolicyProblemKind } from "../roles/policy-checks/policy-check.ts";
 export { allCommandsOf, commandOf } from "../roles/topic-commands.ts";
-export { namespaceOf, wantedNamespaces } from "../roles/wanted.ts";
+export { familyNamespaces, namespaceOf, wantedNamespaces } from "../roles/wanted.ts";
 export { findStranded, inspectEntry, isMarker, readPartitions } from "./inspect.ts";

@@ -34,7 +34,7 @@ export interface ClusterProblem {
    *   `--add-partitions`, because the command cannot see whether publishers use keys.
    * - `schema`: the broker would refuse a writer's or a reader's schema, or a writer without one under
    *   `schemaValidationEnforced`.
-   * - `subscription`: a name must start with the role.
+   * - `subscription`: a name must start with the role, or a topic with `topicPer` has a second subscription.
    * - `topic-policies`: the topic needs `retention`, `compaction` or `keep-idle`, but the broker has topic policies
    *   turned off.
    */

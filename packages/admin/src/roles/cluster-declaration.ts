@@ -8,11 +8,22 @@ import {
   type Schema,
   type TopicDeclaration,
 } from "@pulsewire/client";
-import { BOTH, isTopicNeed, type Need, OptionReader, topicNeed, unstoredTopicOf } from "@pulsewire/client/internal";
+import {
+  asFamily,
+  BOTH,
+  familyGrantsOf,
+  familyOf,
+  isTopicNeed,
+  type Need,
+  OptionReader,
+  topicNeed,
+  unstoredTopicOf,
+} from "@pulsewire/client/internal";
 import {
   type AnyDefinition,
   invalidOption,
   isDefinition,
+  isFamily,
   isNonPersistent,
   isRecord,
   isScalable,
@@ -61,7 +72,7 @@ export function joinRoles(cluster: ClusterDeclaration): ClusterNeeds {
   for (const [role, list] of rolesOf(cluster)) {
     segment("role", role);
     const needs: Need[] = [];
-    for (const [path, entry] of entriesOf(role, list)) {
+    for (const [path, entry] of entriesOf(role, list).flatMap(withFamilyEntry)) {
       const found = readEntry(path, entry, problems);
       if (found.some(isTopicNeed)) declarations.push({ path, declaration: entry as Declaration });
       needs.push(...found);
@@ -120,6 +131,14 @@ function entriesOf(path: string, item: unknown): [path: string, entry: unknown][
   return Array.isArray(item) ? item.flatMap((each, index) => entriesOf(`${path}[${index}]`, each)) : [[path, item]];
 }
 
+/** Adds the entry of the family, if a role publishes to one of its members. */
+function withFamilyEntry([path, entry]: [string, unknown]): [path: string, entry: unknown][] {
+  const { topic, actions } = Object(entry) as Partial<TopicDeclaration<AnyDefinition>>;
+  const isMember = topic !== undefined && familyOf(topic) !== undefined && !isFamily(topic);
+  const isPublished = isMember && areActions(actions) && actions.includes("produce");
+  return [entry, ...(isPublished ? [topicNeed(topic, actions)] : [])].map((each) => [path, each]);
+}
+
 /** Reads the fields that `readDeclarations()` skips. */
 function readEntry(path: string, given: unknown, problems: OptionProblem[]): Need[] {
   const entry = isDefinition(given) ? { topic: given } : given;
@@ -137,7 +156,10 @@ function readEntry(path: string, given: unknown, problems: OptionProblem[]): Nee
     return [{ namespace, actions }];
   }
   const isTopic = (value: unknown): value is string | AnyDefinition => isText(value) || isDefinition(value);
-  const named = topicNeed(read.required("topic", "", isTopic, "a name or a definition"), actions);
+  // Without actions, a member stands for its own topic.
+  const named = { ...topicNeed(read.required("topic", "", isTopic, "a name or a definition"), []), actions };
+  // `readDeclarations()` reports an invalid one.
+  const family = isText(entry["familySubscription"]) ? entry["familySubscription"] : named.familySubscription;
   const schema = read.value("schema", named.schema, isSchema, "a schema");
   const isExclusive = read.boolean("isExclusive", false);
   const retentionMs = read.has("retentionMs")
@@ -155,21 +177,20 @@ function readEntry(path: string, given: unknown, problems: OptionProblem[]): Nee
   const controlTopic = fullNameIn("controlTopic");
   const namespaces = entriesOf(`${path}.namespaces`, read.value("namespaces", [], Array.isArray, "an array"));
   const { subscriptions, needsCompaction } = entry as Partial<TopicDeclaration>;
-  return [
-    {
-      ...named,
-      ...readClients(read),
-      schema,
-      isExclusive,
-      subscriptions,
-      retentionMs,
-      needsRetention,
-      needsCompaction,
-      replyTopic,
-      controlTopic,
-    },
-    ...namespaces.flatMap(([inner, each]) => readEntry(inner, each, problems)),
-  ];
+  const need: TopicDeclaration = {
+    ...named,
+    ...readClients(read),
+    schema,
+    isExclusive,
+    subscriptions,
+    retentionMs,
+    needsRetention,
+    needsCompaction,
+    replyTopic,
+    controlTopic,
+  };
+  const own = family !== undefined && Array.isArray(subscriptions ?? []) ? asFamily(need, family) : need;
+  return [own, ...familyGrantsOf(own), ...namespaces.flatMap(([inner, each]) => readEntry(inner, each, problems))];
 }
 
 function isSchema(value: unknown): value is Pick<Schema<unknown>, "info"> {

@@ -1,6 +1,7 @@
 // Lists what each part of the client needs, from the options that create it. Nothing here connects.
 import {
   type ConsumerOptions,
+  type FamilyWorkerOptions,
   InvalidConfigurationError,
   type NamespaceDeclaration,
   type ProducerOptions,
@@ -16,6 +17,7 @@ import {
   callerNeeds,
   consumerNeeds,
   deadLetterTopicsOf,
+  familyOf,
   handlingNeeds,
   isTopicNeed,
   OptionReader,
@@ -32,9 +34,11 @@ import {
 import type { CallerOptions } from "@pulsewire/client/requests";
 import {
   invalidOption,
+  isFamily,
   isText,
   isUnknownOption,
   type OptionProblem,
+  plainTopicOf,
   type TopicOption,
   unknownOption,
 } from "@pulsewire/protocol/internal";
@@ -50,7 +54,8 @@ const VIEW_OPTIONS: readonly string[] = Object.keys({
 
 /**
  * Returns what `client.createWorker(options)` needs: its topics, retry topic, dead letter topic and crash topic, with
- * their subscriptions, grants and schema. The handler is optional.
+ * their subscriptions, grants and schema. The handler is optional. For a family, it lists those of the plain topic, and
+ * its namespace's grants cover the tenants.
  *
  * The topics of a `topicsPattern` are unknown, so they are left out. Its grant on the namespace is part of the dead letter
  * topic's entry, so with `deadLetter: false`, list it with {@link consumerTopics}.
@@ -58,21 +63,26 @@ const VIEW_OPTIONS: readonly string[] = Object.keys({
  * @throws InvalidConfigurationError listing every invalid option
  */
 export function workerTopics<T>(
-  options: WorkerSettings<T, TopicOption<T>> & { readonly handler?: unknown; readonly batch?: unknown },
+  options: (WorkerSettings<T, TopicOption<T>> | Omit<FamilyWorkerOptions<T>, "handler">) & {
+    readonly handler?: unknown;
+    readonly batch?: unknown;
+  },
 ): TopicDeclaration[] {
   const complete = { ...options, handler: () => {} };
   return asTopicList(handlingNeeds(planWorker(complete)));
 }
 
 /**
- * Returns what `client.createProducer(options)` needs. It also covers `request.pulsar.publish()` in Express.
+ * Returns what `client.createProducer(options)` needs. It also covers `request.pulsar.publish()` in Express. For a
+ * family or one of its members, it returns what publishing to any tenant needs, so it also covers a route that picks one.
  *
  * @throws InvalidConfigurationError
  */
 export function producerTopics<T>(options: ProducerOptions<T, Topic>): TopicDeclaration[] {
-  const { initialSubscriptionName, accessMode, encryptionKeys } = options ?? {};
-  return topicsOf("producer options", options, "producer").map((each) =>
-    producerNeed({ ...each, initialSubscriptionName, accessMode, encryptionKeys }),
+  const { topic, initialSubscriptionName, accessMode, encryptionKeys } = options ?? {};
+  const single = isFamily(topic) ? { ...options, topic: plainTopicOf(topic) } : options;
+  return topicsOf("producer options", single, "producer").map((each) =>
+    producerNeed({ ...each, ...(familyOf(topic) && { topic }), initialSubscriptionName, accessMode, encryptionKeys }),
   );
 }
 

@@ -38,6 +38,12 @@ export function wantedNamespaces(needs: ClusterNeeds): string[] {
   return [...new Set(targets.map(namespaceOf))];
 }
 
+/** Returns the namespaces in which clients must create the topics of new tenants. */
+export function familyNamespaces(needs: ClusterNeeds): Set<string> {
+  const families = topicNeedsOf(needs).filter(({ familySubscription }) => familySubscription !== undefined);
+  return new Set(families.map(({ topic }) => namespaceOf(topic)));
+}
+
 /** Returns one grant for each role and target, without the actions that the role's namespace grant will cover. */
 export function wantedGrants({ roles }: ClusterNeeds): WantedGrant[] {
   return [...roles].flatMap(([role, needs]) => {

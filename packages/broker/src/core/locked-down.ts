@@ -57,7 +57,7 @@ export function tokenOf(runtime: BrokerRuntime, role: string): string {
 async function prepare(runtime: BrokerRuntime, needs: ClusterNeeds): Promise<void> {
   const [
     { PulsarAdmin },
-    { applyChanges, POLICY_PROBLEM_KINDS, planCluster, wantedNamespaces },
+    { applyChanges, familyNamespaces, POLICY_PROBLEM_KINDS, planCluster, wantedNamespaces },
     { TokenAuthentication },
   ] = await Promise.all([import("@pulsewire/admin"), import("@pulsewire/admin/internal"), import("@pulsewire/client")]);
   const { catalog, config } = runtime.parts;
@@ -74,8 +74,14 @@ async function prepare(runtime: BrokerRuntime, needs: ClusterNeeds): Promise<voi
     const harmful = problems.filter(({ kind }) => !allow.includes(kind));
     if (harmful.length > 0) throw new Error(harmful.map(({ text }) => text).join("; "));
     await applyChanges(admin, needs, changes, {}, () => {});
+    const withFamily = familyNamespaces(needs);
     for (const name of new Set(["public/default", ...namespaces])) {
-      await admin.namespaces.setIsAllowAutoUpdateSchema(name, false);
+      await admin.namespaces.setIsAllowAutoUpdateSchema(name, withFamily.has(name));
+    }
+    // A plan fails until an operator has done the same.
+    for (const name of withFamily) {
+      await admin.namespaces.setAutoTopicCreation(name, { allowAutoTopicCreation: true, topicType: "non-partitioned" });
+      await admin.namespaces.setAutoSubscriptionCreation(name, { allowAutoSubscriptionCreation: true });
     }
   } finally {
     await admin.close();

@@ -8,7 +8,7 @@ import { registerSchema } from "../schema/register-schema.ts";
 import { findVersion, type SchemaTarget } from "../schema/topic-versions.ts";
 import { fetchLayout } from "../topics/layout-watch.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
-import { isTopicNeed, type Need, TRANSACTION_NEED } from "./needs.ts";
+import { familyGrantsOf, isTopicNeed, type Need, TRANSACTION_NEED } from "./needs.ts";
 import { type Answer, answerOf, Probes } from "./probes.ts";
 import type { GrantAction, NamespaceDeclaration, TopicDeclaration } from "./topic-declaration.ts";
 
@@ -52,6 +52,7 @@ export class Inspection {
   /** Rejects if the broker gives no final answer. */
   missingOf(need: Need): Promise<Missing[]> {
     if (!isTopicNeed(need)) return this.#inNamespace(need);
+    if (need.familySubscription !== undefined) return this.#onFamily(need, need.familySubscription);
     return isScalable(need.topic) ? this.#onScalable(need) : this.#onClassic(need);
   }
 
@@ -68,6 +69,25 @@ export class Inspection {
       action === "produce" ? this.#probes.produceIn(namespace) : this.#probes.subscribe(topic, undefined);
     const answers = await Promise.all(actions.map(ask));
     return actions.filter((_, index) => answers[index]?.code === "AUTHORIZATION").map(missing);
+  }
+
+  /** The plain topic shows what the namespace would do for a new tenant. */
+  async #onFamily(need: TopicDeclaration, name: string): Promise<Missing[]> {
+    const { topic, schema } = need;
+    const grants = (await Promise.all(familyGrantsOf(need).map((each) => this.#inNamespace(each)))).flat();
+    if (grants.length > 0) return grants;
+    const missing = await this.#onClassic(need);
+    const lacks = (code: Missing["code"], policy: string): unknown =>
+      missing.push({ topic, code, text: `the policy ${policy} on ${namespaceOf(topic)}, for new tenants of ${topic}` });
+    if (!(await this.isCreatedOnUse(need))) lacks("TOPIC_NOT_FOUND", "auto-topic-creation");
+    const partition = await this.#probes.find(topic);
+    if (typeof partition !== "string") return missing;
+    const refusal = await this.#probes.subscribe(partition, `${name}-pulsewire-check`);
+    if (refusal?.code === "SUBSCRIPTION_NOT_FOUND") lacks(refusal.code, "auto-subscription-creation");
+    if (schema?.info !== undefined && (await this.#probes.refusesNewSchemas(partition))) {
+      lacks("INCOMPATIBLE_SCHEMA", "schema-auto-update");
+    }
+    return missing;
   }
 
   /** Only shows whether the topic exists, and whether the role has any grant on it. */

@@ -4,10 +4,13 @@ import {
   type AnyDefinition,
   fullName,
   isDefinition,
+  isFamily,
   isNonPersistent,
   isScalable,
+  parseMemberName,
   partsOf,
   withDomain,
+  withoutDomain,
 } from "@pulsewire/protocol/internal";
 import { schemaOfDefinition } from "../schema/definition-schema.ts";
 import type { Schema } from "../schema/schema.ts";
@@ -35,16 +38,46 @@ export function declaredTopicOf(definition: AnyDefinition): string {
   return partsOf(definition).storeRequests === false ? withDomain("non-persistent", fullName(name)) : name;
 }
 
-/** Lists a topic under its full name. A definition brings its own schema. */
+/** Returns the plain topic and the subscription of a family or its member, and undefined for anything else. */
+export function familyOf(topic: unknown): { readonly topic: string; readonly subscription: string } | undefined {
+  if (!isDefinition(topic)) return undefined;
+  const subscription = partsOf(topic).topicPer?.subscription;
+  if (subscription === undefined) return undefined;
+  if (isFamily(topic)) return { topic: topic.name, subscription };
+  const member = parseMemberName(topic.name);
+  return member?.suffix === "" ? { topic: member.family, subscription } : undefined;
+}
+
+/** Marks the entry of a family's plain topic, and adds the family's subscription. */
+export function asFamily(need: TopicDeclaration, name: string): TopicDeclaration {
+  const { subscriptions = [] } = need;
+  const isListed = subscriptions.some((each) => (typeof each === "string" ? each : each?.name) === name);
+  const own = { name, initialPosition: "Earliest" } as const;
+  return { ...need, familySubscription: name, subscriptions: isListed ? subscriptions : [...subscriptions, own] };
+}
+
+/** Returns the grants that cover future tenants. Publishers create subscriptions, and workers publish retries. */
+export function familyGrantsOf({ topic, actions = [], familySubscription }: TopicDeclaration): NamespaceDeclaration[] {
+  if (familySubscription === undefined || actions.length === 0) return [];
+  return [{ namespace: withoutDomain(topic).split("/", 2).join("/"), actions: BOTH }];
+}
+
+/**
+ * Lists a topic under its full name. A definition brings its own schema. A member's publisher needs the whole family,
+ * because it checks its schema on the plain topic and creates the member.
+ */
 export function topicNeed(
   topic: string | AnyDefinition,
   actions: readonly GrantAction[],
   given?: Schema<unknown>,
 ): TopicDeclaration {
   const schema = isDefinition(topic) ? schemaOfDefinition(partsOf(topic)) : given;
-  const name = fullName(isDefinition(topic) ? declaredTopicOf(topic) : topic);
+  const isWriter = actions.includes("produce");
+  const family = isWriter || isFamily(topic) ? familyOf(topic) : undefined;
+  const name = fullName(family?.topic ?? (isDefinition(topic) ? declaredTopicOf(topic) : topic));
   // Without the schema's methods, a list can still be cloned.
-  return { topic: name, actions, ...(schema?.info !== undefined && { schema: { info: schema.info } }) };
+  const need = { topic: name, actions, ...(schema?.info !== undefined && { schema: { info: schema.info } }) };
+  return family === undefined ? need : asFamily({ ...need, actions: isWriter ? BOTH : actions }, family.subscription);
 }
 
 /** Lists a topic that a role publishes to. The broker checks the grant for an initial subscription even if it exists. */
@@ -54,7 +87,7 @@ export function publishedNeed(
   schema?: Schema<unknown>,
 ): TopicDeclaration {
   const need = topicNeed(topic, initialSubscriptionName === undefined ? ["produce"] : BOTH, schema);
-  return withSubscription(need, initialSubscriptionName);
+  return need.familySubscription === undefined ? withSubscription(need, initialSubscriptionName) : need;
 }
 
 export function producerNeed(options: {

@@ -48,6 +48,11 @@ export interface TopicDeclaration<Topic = string> {
   readonly replyTopic?: string | null | undefined;
   /** Set if the role answers requests on this topic: where it receives cancellations and heartbeats. */
   readonly controlTopic?: string | undefined;
+  /**
+   * Set for a topic with `topicPer`: its only subscription. A role with any action then needs both grants on the
+   * namespace, which must create topics, subscriptions and schemas. Default: that of the family in `topic`.
+   */
+  readonly familySubscription?: string | undefined;
   /** Grants on whole namespaces that the same part needs. */
   readonly namespaces?: readonly NamespaceDeclaration[] | undefined;
 }

@@ -1,5 +1,5 @@
 import { type AnyDefinition, isNonPersistent } from "@pulsewire/protocol/internal";
-import { topicNeed, withProducer } from "../needs/needs.ts";
+import { familyOf, topicNeed, withProducer } from "../needs/needs.ts";
 import type { TopicDeclaration } from "../needs/topic-declaration.ts";
 import type { Destination, SettingsOf } from "./producers.ts";
 import type { ReplyTopic } from "./reply-topic.ts";
@@ -31,7 +31,8 @@ export function requestKindsOf({ routes, storeRequests }: CallerPlan): (AnyDefin
 export function callerNeeds(plan: CallerPlan): TopicDeclaration[] {
   const needs = plan.routes.map((to): TopicDeclaration => {
     const { schema, encryptionKeys = [] } = plan.settingsOf(to.topic, to.definition);
-    const need = withProducer(topicNeed(to.topic, ["produce"], schema), { schema, encryptionKeys });
+    const named = familyOf(to.definition) && to.definition?.named(to.topic);
+    const need = withProducer(topicNeed(named ?? to.topic, ["produce"], schema), { schema, encryptionKeys });
     const { topic, kind } = replyTopicFor(plan, to.definition);
     // A name may be that of a request too.
     if (to.definition?.kind === "topic") return need;

@@ -6,6 +6,7 @@ import type { ClusterState } from "../cluster-state.ts";
 import { isNamespace, namespaceOf, ownerOf } from "../wanted.ts";
 import { checkBacklogAge, checkBacklogSize, checkCompaction, checkRetention } from "./backlog-quotas.ts";
 import { checkSubscriptionCreation, checkSubscriptionTypes, checkTransactionBuffer } from "./consumers.ts";
+import { checkFamilyCreation, checkFamilySubscriptions } from "./families.ts";
 import { checkConsumerCount, checkProducerCount, checkSubscriptionCount } from "./limits.ts";
 import { checkPartitionCount, checkTopicCount, checkTopicPolicies } from "./new-topics.ts";
 import { checkSubscriptionNames, checkWildcardRoles } from "./permissions.ts";
@@ -20,6 +21,8 @@ const TOPIC_CHECKS: Readonly<Record<string, PolicyCheck>> = {
   "the new compaction threshold": checkCompaction,
   "the subscription types": checkSubscriptionTypes,
   "the creation of subscriptions": checkSubscriptionCreation,
+  "the creation of a tenant's topic": checkFamilyCreation,
+  "the family's subscriptions": checkFamilySubscriptions,
   "the subscription names": checkSubscriptionNames,
   "the wildcard roles": checkWildcardRoles,
   "the number of producers": checkProducerCount,
