@@ -86,6 +86,6 @@ export async function retryTransient<T>(call: CallOptions, work: (attempt: numbe
   }
 }
 
-function isTransient(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   return error instanceof PulsarAdminError && (TRANSIENT.includes(error.code) || error.status === UNPROCESSABLE);
 }

@@ -1,8 +1,10 @@
 import type { CallOptions } from "@pulsewire/client";
 import { MessageId, type MessageIdFields } from "@pulsewire/protocol";
 import { isNonPersistent, isScalable } from "@pulsewire/protocol/internal";
+import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import { checkActions } from "./actions.ts";
 import { ClassicCall } from "./classic-call.ts";
+import { eraseMember } from "./erase-member.ts";
 import type { DeleteOptions } from "./options.ts";
 import {
   checkInteger,
@@ -154,6 +156,20 @@ export class Topics {
       throw call.error("deleting", 412, "the topic has producers or consumers; stop them, or use force");
     }
     await call.send("DELETE", `${topicPath(topic)}/partitions`, forced(options));
+  }
+
+  /**
+   * Deletes one tenant's jobs, retries and dead letters while services run: `erase(jobs.for(tenant))`. It deletes those
+   * topics with their partitions and schemas, repeats until none remains, and returns their names. For an unknown tenant,
+   * it returns none. A later send creates the topic again, so revoke the tenant's access first.
+   *
+   * It cannot reach a shared topic: the family's plain topic, with its retries and dead letters, or a crash topic.
+   * Rejects with `CONFLICT` if a client keeps creating the topics.
+   *
+   * @throws InvalidConfigurationError for anything but one member of a family
+   */
+  async erase(member: TopicDefinition, options?: CallOptions): Promise<string[]> {
+    return await eraseMember(this.#service, member, this.#service.callOptions(options));
   }
 
   /** Closes the topic on its broker. Clients reconnect. Skips a missing partition. */
