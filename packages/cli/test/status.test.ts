@@ -57,6 +57,38 @@ describe("status", () => {
     ]);
   });
 
+  it("joins a family's tenants in one row, and names those with a backlog or dead letters", () => {
+    const many = Array.from({ length: 1000 }, (_, id) => [`jobs=${id}=`, { s: subscription(id % 2, 20_000) }]);
+    const rows = statusOf({
+      ...Object.fromEntries(many),
+      jobs: { s: subscription(0) },
+      "jobs=big=": { s: subscription(9000, 1000) },
+      "jobs=failing=": { s: subscription(0) },
+      "jobs=failing=-s-DLQ": { s: subscription(4, MINUTE, { consumers: [] }) },
+      "jobs=failing=-s-RETRY": { s: subscription(2, 0, { msgDelayed: 2 }) },
+      "jobs=new=": { s: subscription(1, 2000, { consumers: [] }) },
+    });
+    const totals = { topic: full("jobs={id}="), state: "retrying", backlog: 9503, deadLetters: 4 };
+    expect(rows).toMatchObject([{ ...totals, consumers: [{ name: "c" }], tenants: { length: 503 } }]);
+    expect(screenOf(rows, Infinity, 100).map((line) => line.replaceAll(/ +/g, " "))).toEqual([
+      "TOPIC SUBSCRIPTION STATE BACKLOG OLDEST IN/S OUT/S DEAD LETTERS",
+      "jobs={id}= s retrying 9,503 20s 0 0 4",
+      " jobs=failing= retrying backlog 2, oldest 0s, 4 dead letters",
+      ...[1, 3, 5].map((id) => ` jobs=${id}= consuming backlog 1, oldest 20s`),
+      " jobs=big= consuming backlog 9,000, oldest 1s",
+      " and 498 more tenants; add --all to see them",
+      " c 10.0.0.1 acknowledged 0s ago",
+    ]);
+    expect(screenOf(rows, Infinity, 100, true)).toHaveLength(506);
+  });
+
+  it("reports a tenant that the family's workers have not found for long", () => {
+    const lost = { s: subscription(1, MINUTE, { consumers: [] }) };
+    expect(statusOf({ "jobs=a=": { s: subscription(0) }, "jobs=b=": lost })).toMatchObject([
+      { state: "no consumers", partitions: [], tenants: [{ topic: full("jobs=b=") }] },
+    ]);
+  });
+
   it.each([
     ["a-s-RETRY", { msgDelayed: 5 }, "retrying"],
     ["a-s-RETRY-partition-1", { msgDelayed: 2 }, "retrying"],

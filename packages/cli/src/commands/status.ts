@@ -41,7 +41,7 @@ export async function status(context: Context, given: string | undefined, flags:
     ].flatMap((line) => wrapped(line, width));
     // The last line is for the cursor.
     const height = flags.all ? Infinity : Math.max(2, (process.stdout.rows || Infinity) - heading.length - 2);
-    const body = rows.length === 0 ? [] : ["", ...screenOf(rows, height, width)];
+    const body = rows.length === 0 ? [] : ["", ...screenOf(rows, height, width, flags.all)];
     if (flags.watch) await terminal.clearScreen();
     await terminal.lines([...heading, ...body]);
   };

@@ -23,5 +23,5 @@ export function addStatusCommand(program: Command): void {
     .addHelpText("after", LEGEND)
     .option("-w, --watch", "refresh until Ctrl-C")
     .option("--interval <duration>", "the pause between refreshes (default: 5s)", duration)
-    .option("-a, --all", "show every subscription and consumer, even if they do not fit the screen");
+    .option("-a, --all", "show every subscription, tenant and consumer");
 }

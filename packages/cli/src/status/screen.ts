@@ -2,14 +2,24 @@
 import { isScalable } from "@pulsewire/protocol/internal";
 import { aligned, counted, fit, widthOf, wrapped } from "../terminal/text.ts";
 import type { ConsumerStatus } from "./diagnose.ts";
+import type { TenantStatus } from "./families.ts";
 import type { SubscriptionStatus } from "./summary.ts";
 
 const MAX_CONSUMERS = 3;
+const MAX_TENANTS = 5;
 const TITLES = ["STATE", "BACKLOG", "OLDEST", "IN/S", "OUT/S", "DEAD LETTERS"];
 const SHORT = new Intl.NumberFormat("en-US", { notation: "compact", maximumSignificantDigits: 3 });
 
-/** @param height the lines that are free, or Infinity to show every subscription and consumer */
-export function screenOf(rows: readonly SubscriptionStatus[], height: number, width: number): string[] {
+/**
+ * @param height the lines that are free, or Infinity to show every subscription and consumer
+ * @param showsAll whether to list every tenant of a family
+ */
+export function screenOf(
+  rows: readonly SubscriptionStatus[],
+  height: number,
+  width: number,
+  showsAll = false,
+): string[] {
   const visible = rows.slice(0, height);
   const figures = aligned([TITLES, ...visible.map(figuresOf)]);
   const names = [["TOPIC", "SUBSCRIPTION"] as const, ...visible.map(namesOf)];
@@ -32,6 +42,7 @@ export function screenOf(rows: readonly SubscriptionStatus[], height: number, wi
       ...(row.openTransactions === 0
         ? []
         : [`  may be waiting for ${counted(row.openTransactions, "open transaction")}`]),
+      ...tenantLines(row.tenants ?? [], showsAll),
       ...aligned(shown.map(consumerCells)).map((line) => `  ${line}`),
       ...(hidden === 0 ? [] : [`  and ${counted(hidden, "more consumer")}`]),
     ].flatMap((line) => wrapped(line, width));
@@ -46,7 +57,36 @@ export function screenOf(rows: readonly SubscriptionStatus[], height: number, wi
 
 /** The namespace is in the heading. */
 function namesOf({ topic, subscription }: SubscriptionStatus): [string, string] {
-  return [isScalable(topic) ? topic : topic.split("/").slice(4).join("/"), subscription];
+  return [shortNameOf(topic), subscription];
+}
+
+function shortNameOf(topic: string): string {
+  return isScalable(topic) ? topic : topic.split("/").slice(4).join("/");
+}
+
+function tenantLines(tenants: readonly TenantStatus[], showsAll: boolean): string[] {
+  const shown = showsAll ? tenants : worstOfEachKind(tenants);
+  const hidden = tenants.length - shown.length;
+  const more = hidden === 0 ? [] : [`and ${counted(hidden, "more tenant")}; add --all to see them`];
+  return [...aligned(shown.map(tenantCells)), ...more].map((line) => `  ${line}`);
+}
+
+/** Also picks the largest backlog and the most dead letters, which many small cases would push off the list. */
+function worstOfEachKind(tenants: readonly TenantStatus[]): TenantStatus[] {
+  const largest = (["backlog", "deadLetters"] as const).flatMap((field) =>
+    tenants.toSorted((a, b) => (b[field] ?? 1) - (a[field] ?? 1)).slice(0, 1),
+  );
+  const picked = [...new Set([...largest, ...tenants])].slice(0, MAX_TENANTS);
+  return tenants.filter((tenant) => picked.includes(tenant));
+}
+
+function tenantCells({ topic, state, backlog, oldestAgeMs, deadLetters }: TenantStatus): string[] {
+  const figures = [
+    ...(backlog === 0 ? [] : [`backlog ${amount(backlog)}`]),
+    ...(oldestAgeMs === null ? [] : [`oldest ${ageOf(oldestAgeMs)}`]),
+    ...(deadLetters === 0 ? [] : [deadLetters === null ? "some dead letters" : counted(deadLetters, "dead letter")]),
+  ];
+  return [shortNameOf(topic), state, figures.join(", ")];
 }
 
 function figuresOf({ state, backlog, oldestAgeMs, rateIn, rateOut, deadLetters }: SubscriptionStatus): string[] {

@@ -5,6 +5,7 @@ import { COMPACTION, mayHoldMessages } from "../holdings.ts";
 import { deadLetterTopicsAmong } from "../messages/dead-letter-topics.ts";
 import type { Part, Snapshot } from "./collect.ts";
 import { type Diagnosis, diagnose, isStuck } from "./diagnose.ts";
+import { joinFamilies, type TenantStatus } from "./families.ts";
 import { STATES } from "./state.ts";
 
 export interface SubscriptionStatus extends Diagnosis {
@@ -13,7 +14,11 @@ export interface SubscriptionStatus extends Diagnosis {
   /** Null if a dead letter topic stores some, but has no subscription to count them. */
   readonly deadLetters: number | null;
   readonly deadLetterTopics: readonly string[];
+  /** Set for the members of a family: those with a backlog or dead letters, worst first. */
+  readonly tenants?: readonly TenantStatus[];
 }
+
+type Figures = Omit<TenantStatus, "topic">;
 
 export function summarize({ topics }: Snapshot, nowMs: number): SubscriptionStatus[] {
   const names = new Set(topics.keys());
@@ -41,9 +46,18 @@ export function summarize({ topics }: Snapshot, nowMs: number): SubscriptionStat
       return { topic, subscription, ...diagnose(parts, subscription, nowMs), deadLetters, deadLetterTopics };
     }),
   );
-  return all
+  const rows = all.filter(
+    ({ topic, subscription, consumers }) => counted.get(topic) !== subscription || consumers.length > 0,
+  );
+  return worstFirst(joinFamilies(rows, topics, nowMs)).map((row) =>
+    row.tenants === undefined ? row : { ...row, tenants: worstFirst(row.tenants) },
+  );
+}
+
+/** Leaves out the rows that need no look. */
+function worstFirst<T extends Figures>(rows: readonly T[]): T[] {
+  return rows
     .filter(({ backlog, deadLetters }) => backlog > 0 || deadLetters !== 0)
-    .filter(({ topic, subscription, consumers }) => counted.get(topic) !== subscription || consumers.length > 0)
     .sort(
       (a, b) =>
         rankOf(a) - rankOf(b) ||
@@ -54,7 +68,7 @@ export function summarize({ topics }: Snapshot, nowMs: number): SubscriptionStat
 }
 
 /** Dead letters need a person, so they rank above a backlog that is being consumed. */
-function rankOf({ state, deadLetters }: SubscriptionStatus): number {
+function rankOf({ state, deadLetters }: Figures): number {
   return deadLetters === 0 || isStuck(state) ? STATES.indexOf(state) : STATES.indexOf("retrying") - 0.5;
 }
 
