@@ -3,6 +3,7 @@ import {
   type AnyDefinition,
   hasOptions,
   invalidOption,
+  isFamily,
   isText,
   listenerOptions,
   topicNameOf,
@@ -18,6 +19,7 @@ import { type InspectedTopics, inspectTopics } from "../inspect/inspected-topics
 import { type WaitUntilHandledOptions, waitUntilHandled } from "../inspect/wait-until-handled.ts";
 import { callOptions } from "../options/call-options.ts";
 import { invalidOptions, OptionReader } from "../options/option-reader.ts";
+import { oneTopicOf } from "../options/parse-names.ts";
 import { readPolicies } from "../options/resolve-policies.ts";
 import type { Clock } from "../util/clock.ts";
 import type { BrokerEvent, BrokerEventMap } from "./broker-events.ts";
@@ -95,19 +97,19 @@ export abstract class BrokerHandle implements AsyncDisposable {
       const expected = "omitted (for partitions, use createPartitionedTopic(topic, partitions))";
       throw invalidOptions("call of createTopic()", [invalidOption("the second argument", options, expected)]);
     }
-    withBrokerErrors(() => this.runtime.parts.topics.create(TopicName.parse(topicNameOf(topic))));
+    withBrokerErrors(() => this.runtime.parts.topics.create(TopicName.parse(oneTopicOf(topic))));
   }
 
   /** Creates or expands a partitioned topic. @throws BrokerError ALREADY_EXISTS, NOT_FOUND, NOT_ALLOWED */
   createPartitionedTopic(topic: string | AnyDefinition, partitions: number): void {
-    withBrokerErrors(() => this.runtime.parts.catalog.setPartitions(TopicName.parse(topicNameOf(topic)), partitions));
+    withBrokerErrors(() => this.runtime.parts.catalog.setPartitions(TopicName.parse(oneTopicOf(topic)), partitions));
   }
 
   /** Deletes a topic and its data, and disconnects its clients. @throws BrokerError NOT_FOUND */
   deleteTopic(topic: string | AnyDefinition): void {
     withBrokerErrors(() => {
       const { catalog, topics } = this.runtime.parts;
-      const name = TopicName.parse(topicNameOf(topic));
+      const name = TopicName.parse(oneTopicOf(topic));
       for (const each of existingTopics({ catalog, topics }, name)) topics.delete(each, true);
       if (catalog.partitions(name) !== undefined) catalog.deletePartitions(name);
     });
@@ -117,7 +119,7 @@ export abstract class BrokerHandle implements AsyncDisposable {
   terminate(topic: string | AnyDefinition): MessageId {
     return withBrokerErrors(() => {
       const { catalog, topics } = this.runtime.parts;
-      const name = TopicName.parse(topicNameOf(topic));
+      const name = TopicName.parse(oneTopicOf(topic));
       if (catalog.partitions(name) !== undefined) {
         throw new BrokerError("NOT_ALLOWED", `${name.toString()} is partitioned: terminate its partitions one by one`);
       }
@@ -133,7 +135,8 @@ export abstract class BrokerHandle implements AsyncDisposable {
    * skips the delays of the default retry topic.
    *
    * It skips delays only while none of those handlers is running. That includes a circuit breaker's pauses and the
-   * broker's failover delay. Timeouts, rate limits and messages sent with a delay keep their timing.
+   * broker's failover delay. Timeouts, rate limits and messages sent with a delay keep their timing, and a timeout
+   * says how many are scheduled. For a family, it waits for every tenant, including those that no worker has found yet.
    *
    * @param subscription defaults to all of the topic's subscriptions
    * @throws BrokerError TIMEOUT with the remaining backlog, or NOT_FOUND if the topic has no subscriptions
@@ -149,12 +152,12 @@ export abstract class BrokerHandle implements AsyncDisposable {
       throw new BrokerError("INVALID_OPTIONS", `subscription must be a string; ${usage}`);
     }
     const checked = callOptions("waitUntilHandled()", ["timeoutMs", "signal", "skipDelays"], options);
-    await waitUntilHandled(this.runtime.parts, name, subscription, checked);
+    await waitUntilHandled(this.runtime.parts, name, subscription, checked, isFamily(topic));
   }
 
   /**
    * Returns the messages on `<topic>-<subscription>-DLQ`, and the topic's dead letters that the subscription has stored
-   * elsewhere. The `pw-reason` property holds the cause.
+   * elsewhere. The `pw-reason` property holds the cause. For a family, it returns those of every tenant.
    */
   async deadLetters(topic: string | AnyDefinition, subscription: string): Promise<InspectedMessage[]> {
     const name = withBrokerErrors(() => TopicName.parse(topicNameOf(topic)));
@@ -162,7 +165,7 @@ export abstract class BrokerHandle implements AsyncDisposable {
     if (!isText(subscription)) {
       throw invalidOptions("call of deadLetters()", [invalidOption("subscription", subscription, "a name")]);
     }
-    return deadLettersOf(this.runtime.parts, name, subscription);
+    return deadLettersOf(this.runtime.parts, name, subscription, isFamily(topic));
   }
 
   /** Listens for clients connecting or disconnecting. Returns a function that removes the listener. */

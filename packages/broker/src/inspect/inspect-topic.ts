@@ -1,4 +1,5 @@
-import { type MessageId, type TopicName, toBigInt } from "@pulsewire/protocol";
+import { type MessageId, TopicName, toBigInt } from "@pulsewire/protocol";
+import { memberTemplateOf, memberTopicOf, parentTopicOf } from "@pulsewire/protocol/internal";
 import type { BrokerCore } from "../core/broker-core.ts";
 import { BrokerError } from "../errors.ts";
 import type { Entry } from "../storage/entry.ts";
@@ -19,8 +20,11 @@ export class TopicView implements InspectedTopic {
   readonly isPersistent: boolean;
   readonly #core: InspectedCore;
   readonly #name: TopicName;
+  readonly #members: string | undefined;
 
-  constructor(core: InspectedCore, name: TopicName) {
+  /** @param members adds the topics with this template, such as `jobs={id}=`, as if they were partitions */
+  constructor(core: InspectedCore, name: TopicName, members?: string) {
+    this.#members = members;
     this.#core = core;
     this.#name = name;
     this.name = name.toString();
@@ -29,6 +33,10 @@ export class TopicView implements InspectedTopic {
 
   get partitions(): number | undefined {
     return this.#core.catalog.partitions(this.#name);
+  }
+
+  get exists(): boolean {
+    return this.#core.topics.has(this.#name) || this.partitions !== undefined || this.#memberNames().length > 0;
   }
 
   get isTerminated(): boolean {
@@ -137,6 +145,14 @@ export class TopicView implements InspectedTopic {
     );
   }
 
+  /** Counts the entries that the broker holds back until their delivery time. */
+  scheduledEntries(subscription: string): number {
+    const counts = this.#topics().map(
+      ({ subscriptions }) => subscriptions.get(subscription)?.dispatcher?.delayedEntries ?? 0,
+    );
+    return counts.reduce((sum, count) => sum + count, 0);
+  }
+
   /** See `Dispatcher.skipDelays`. */
   skipDelays(subscription: string): void {
     for (const { subscriptions } of this.#topics()) subscriptions.get(subscription)?.dispatcher?.skipDelays();
@@ -146,7 +162,17 @@ export class TopicView implements InspectedTopic {
     const count = this.partitions;
     const names =
       count === undefined ? [this.#name] : Array.from({ length: count }, (_, index) => this.#name.partition(index));
-    return names.map((name) => this.#core.topics.get(name)).filter((topic) => topic !== undefined);
+    return [...names, ...this.#memberNames()]
+      .map((name) => this.#core.topics.get(name))
+      .filter((topic) => topic !== undefined);
+  }
+
+  #memberNames(): TopicName[] {
+    if (this.#members === undefined) return [];
+    const all = this.#core.topics.list(this.#name.namespace, "PERSISTENT");
+    return all
+      .filter((name) => memberTemplateOf(parentTopicOf(name)) === this.#members)
+      .map((name) => TopicName.parse(name));
   }
 
   #stored(): readonly PersistentTopic[] {
@@ -174,6 +200,11 @@ export class TopicView implements InspectedTopic {
       properties: first.properties,
     };
   }
+}
+
+/** Returns the template of a family's members, as `memberTemplateOf` would. */
+export function membersOf(family: TopicName): string {
+  return memberTopicOf(family.toString(), "{id}");
 }
 
 function entriesOf({ ledger }: PersistentTopic): Entry[] {

@@ -1,8 +1,8 @@
 import { NamespaceName } from "@pulsewire/protocol";
-import type { AnyDefinition } from "@pulsewire/protocol/internal";
+import { type AnyDefinition, isFamily } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
-import { parseOption, parseTopic } from "../options/parse-names.ts";
-import { type InspectedCore, TopicView } from "./inspect-topic.ts";
+import { parseOption, parseTopicOrFamily } from "../options/parse-names.ts";
+import { type InspectedCore, membersOf, TopicView } from "./inspect-topic.ts";
 import type { InspectedTopic } from "./inspected-topic.ts";
 import { type WaitOptions, waitUntil } from "./wait-until.ts";
 
@@ -11,7 +11,12 @@ export interface InspectedTopics {
   /** Returns the sorted topic names in a namespace (default: `public/default`). Partitions are listed individually. */
   list(namespace?: string): string[];
   has(topic: string | AnyDefinition): boolean;
-  /** Returns a topic, a partition or a whole partitioned topic. @throws BrokerError NOT_FOUND */
+  /**
+   * Returns a topic, a partition or a whole partitioned topic. A family's plain topic and members are joined like
+   * partitions.
+   *
+   * @throws BrokerError NOT_FOUND
+   */
   get(topic: string | AnyDefinition): InspectedTopic;
   /** Waits until the topic exists. @throws BrokerError TIMEOUT */
   waitFor(topic: string | AnyDefinition, options?: WaitOptions): Promise<InspectedTopic>;
@@ -19,9 +24,9 @@ export interface InspectedTopics {
 
 export function inspectTopics(core: InspectedCore): InspectedTopics {
   const find = (topic: string | AnyDefinition): InspectedTopic | undefined => {
-    const name = parseTopic(topic);
-    const exists = core.topics.has(name) || core.catalog.partitions(name) !== undefined;
-    return exists ? new TopicView(core, name) : undefined;
+    const name = parseTopicOrFamily(topic);
+    const view = new TopicView(core, name, isFamily(topic) ? membersOf(name) : undefined);
+    return view.exists ? view : undefined;
   };
   return {
     list: (namespace = "public/default") => {
@@ -33,12 +38,12 @@ export function inspectTopics(core: InspectedCore): InspectedTopics {
     get: (topic) => {
       const found = find(topic);
       if (found !== undefined) return found;
-      throw new BrokerError("NOT_FOUND", `topic ${parseTopic(topic).toString()} does not exist`);
+      throw new BrokerError("NOT_FOUND", `topic ${parseTopicOrFamily(topic).toString()} does not exist`);
     },
     waitFor: (topic, options) =>
       waitUntil(
         () => find(topic),
-        () => `topic ${parseTopic(topic).toString()}`,
+        () => `topic ${parseTopicOrFamily(topic).toString()}`,
         options,
       ),
   };

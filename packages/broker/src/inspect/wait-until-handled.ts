@@ -4,12 +4,12 @@ import {
   localWorkers,
   monotonicNow,
   parentTopicOf,
+  parseMemberName,
   retryTopicOf,
 } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
 import { COMPACTION_SUBSCRIPTION } from "../topic/compaction.ts";
-import { type InspectedCore, TopicView } from "./inspect-topic.ts";
-import { inspectTopics } from "./inspected-topics.ts";
+import { type InspectedCore, membersOf, TopicView } from "./inspect-topic.ts";
 import { waitUntil } from "./wait-until.ts";
 
 /** Options for `waitUntilHandled`. */
@@ -31,6 +31,8 @@ interface Progress {
   readonly backlog: number | undefined;
   /** Messages in the workers. The backlog counts a producer's batch as one until all of it is handled. */
   readonly pending: number;
+  /** The part of the backlog that its producers have scheduled for later. */
+  readonly scheduled: number;
   readonly workers: readonly LocalWorker[];
   /** The topics whose delays in the broker may be skipped. */
   readonly skippable: readonly TopicView[];
@@ -42,19 +44,21 @@ export async function waitUntilHandled(
   name: TopicName,
   subscription: string | undefined,
   { timeoutMs = 10_000, signal, skipDelays }: WaitUntilHandledOptions,
+  isFamily: boolean,
 ): Promise<void> {
-  const topic = new TopicView(core, name);
+  const members = isFamily ? membersOf(name) : undefined;
+  const topic = new TopicView(core, name, members);
   const skip = delaySkipper();
   let names = subscription === undefined ? undefined : [subscription];
   let unfinished: Progress[] | undefined;
   const poll = (): true | undefined => {
-    if (!inspectTopics(core).has(topic.name)) return undefined;
+    if (!topic.exists) return undefined;
     names ??= topic.subscriptions.map((each) => each.name).filter((each) => each !== COMPACTION_SUBSCRIPTION);
     if (names.length === 0)
       throw new BrokerError("NOT_FOUND", `cannot wait for ${topic.name}: it has no subscriptions`);
     // A non-persistent message is counted nowhere until the worker has read it from its socket.
     const isCertain = topic.isPersistent || unfinished?.length === 0;
-    unfinished = names.map((each) => progressOf(core, topic, each)).filter(({ backlog }) => backlog !== 0);
+    unfinished = names.map((each) => progressOf(core, topic, each, members)).filter(({ backlog }) => backlog !== 0);
     if (skipDelays ?? !unfinished.every(hasShortRetries)) skip(unfinished);
     return isCertain && unfinished.length === 0 ? true : undefined;
   };
@@ -63,27 +67,43 @@ export async function waitUntilHandled(
   await waitUntil(poll, describe, { timeoutMs, signal });
 }
 
-function progressOf(core: InspectedCore, topic: TopicView, subscription: string): Progress {
+function progressOf(
+  core: InspectedCore,
+  topic: TopicView,
+  subscription: string,
+  members: string | undefined,
+): Progress {
   const found = topic.findSubscription(subscription);
+  const consumerNames = new Set(found?.consumers.map(({ name }) => name));
   const workers = [...localWorkers()].filter(
     (worker) =>
       worker.subscription === subscription &&
-      found?.consumers.some(({ name }) => name === worker.consumerName) &&
-      (worker.topics.length === 0 || worker.topics.map(parentTopicOf).includes(parentTopicOf(topic.name))),
+      consumerNames.has(worker.consumerName) &&
+      (worker.topics.length === 0 || worker.topics.some((each) => familyNameOf(each) === familyNameOf(topic.name))),
   );
-  // A list of topics shares the retry topic of its first one.
-  const origins = [topic.name, ...workers.flatMap(({ topics }) => topics.slice(0, 1))];
+  // A list of topics shares the retry topic of its first one. In a family, each member has its own.
+  const lists = workers.filter(({ topics }) => topics.length > 1);
+  const origins = [topic.name, ...lists.flatMap(({ topics }) => topics.slice(0, 1))];
   const retryNames = new Set(origins.map((origin) => retryTopicOf(origin, subscription)));
+  const ofMembers = members && retryTopicOf(members, subscription);
   // A subscription with a slash has no valid retry topic.
   const retryTopics = subscription.includes("/")
     ? []
-    : Array.from(retryNames, (name) => new TopicView(core, TopicName.parse(name)));
+    : Array.from(
+        retryNames,
+        (name, index) => new TopicView(core, TopicName.parse(name), index === 0 ? ofMembers : undefined),
+      );
   const retries = sum(retryTopics.map((each) => each.findSubscription(subscription)?.backlog ?? 0));
   const pending = sum(workers.map((worker) => worker.pendingMessages()));
   const backlog = found && retries + (topic.isPersistent ? found.backlog : pending);
   // On the topic itself, only the failover delay is skipped. A message's delay there is the producer's choice.
   const skippable = found?.type === "Failover" ? [topic, ...retryTopics] : retryTopics;
-  return { subscription, backlog, pending, workers, skippable };
+  return { subscription, backlog, pending, scheduled: topic.scheduledEntries(subscription), workers, skippable };
+}
+
+/** A family's worker lists only the plain topic. */
+function familyNameOf(topic: string): string {
+  return parseMemberName(topic)?.family ?? parentTopicOf(topic);
 }
 
 /** Returns a function to call at each poll. It skips delays only while no handler runs, as a retry may need its result. */
@@ -115,9 +135,13 @@ function hasShortRetries({ workers }: Progress): boolean {
   return workers.length > 0 && workers.every(({ retriesMs }) => retriesMs < 5000);
 }
 
-function describeProgress({ subscription, backlog, workers }: Progress): string {
+function describeProgress({ subscription, backlog, scheduled, workers }: Progress): string {
   const breaker = workers.some((worker) => worker.isCircuitOpen()) ? " and an open circuit breaker" : "";
-  return `subscription ${subscription} ${backlog === undefined ? "does not exist" : `has a backlog of ${backlog}${breaker}`}`;
+  const later =
+    scheduled === 0
+      ? ""
+      : `, of which ${scheduled} ${scheduled === 1 ? "is" : "are"} scheduled for later; a producer's delay is never skipped, so shorten it or advance a ManualClock`;
+  return `subscription ${subscription} ${backlog === undefined ? "does not exist" : `has a backlog of ${backlog}${breaker}${later}`}`;
 }
 
 function sum(counts: readonly number[]): number {

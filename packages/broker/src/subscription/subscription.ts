@@ -46,7 +46,7 @@ export interface Subscription {
   /** The type used by the current or most recent consumers. Undefined until a consumer connects. */
   readonly type: SubscriptionType | undefined;
   readonly consumers: readonly AttachedConsumer[];
-  readonly dispatcher?: { skipDelays(): void } | undefined;
+  readonly dispatcher?: { readonly delayedEntries: number; skipDelays(): void } | undefined;
   readonly properties: Readonly<Record<string, string>>;
   /** Everything up to and including this position is acknowledged. (-1, -1) on non-persistent topics. */
   readonly markDeletePosition: Position;
