@@ -3,6 +3,7 @@ import {
   Deferred,
   isIssuerOutage,
   onAbort,
+  parseMemberName,
   type Timer,
   untilAborted,
   waitFor,
@@ -15,7 +16,7 @@ import { operatorLogOf } from "../faults/background-faults.ts";
 import { isFinal } from "./retry-policy.ts";
 import type { Attachment, Redirect, SessionKind } from "./session-types.ts";
 
-/** For this many attempts, the broker may only be holding the session's own previous registration. */
+/** For this many attempts, the broker may only be holding the session's own previous registration, or deleting its topic. */
 const BUSY_ATTEMPTS = 6;
 
 export interface SessionOptions
@@ -427,12 +428,19 @@ export class Session {
     const { topic, kind, logger } = this.#options;
     const isClaimed = this.#options.refusals?.record(this, topic, error) === true;
     // An error such as a revoked permission may need an operator.
-    const usual = error.retryable ? "info" : "warn";
+    const mayBeErased = this.#mayBeErased(error);
+    const usual = error.retryable || mayBeErased ? "info" : "warn";
     // Early attempts are too frequent for the log.
     const level = "attempt" in state && state.attempt?.isEarly ? "debug" : usual;
     logger[level]("failed to attach, retrying", { topic, kind, delayMs, code: error.code, error: error.message });
-    if (state.kind === "reconnecting" && !isClaimed) this.#reportRefusal(error);
+    if (state.kind === "reconnecting" && !isClaimed && !mayBeErased) this.#reportRefusal(error);
     this.#startAttempt(delayMs, redirect);
+  }
+
+  /** Apache Pulsar deletes a topic's schema first, and refuses any other until the topic is gone too. */
+  #mayBeErased({ code }: PulsarError): boolean {
+    const isEarly = this.#backoff.count < BUSY_ATTEMPTS;
+    return code === "INCOMPATIBLE_SCHEMA" && isEarly && parseMemberName(this.#options.topic) !== undefined;
   }
 
   /** No call rejects while a session reconnects, so a refusal is printed, once until the session is ready again. */

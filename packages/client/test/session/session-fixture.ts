@@ -2,7 +2,7 @@ import { DEFAULT_BACKOFF, Deferred } from "@pulsewire/protocol/internal";
 import type { BrokerUrls, Connection } from "../../src/connection/connection.ts";
 import { NotConnectedError, type PulsarError } from "../../src/errors.ts";
 import type { TopicConnector } from "../../src/lookup/lookup-service.ts";
-import { Session } from "../../src/session/session.ts";
+import { Session, type SessionOptions } from "../../src/session/session.ts";
 import type { AttachAttempt, Attachment } from "../../src/session/session-types.ts";
 import { nth, TestConnection, TOPIC, testContext } from "../test-kit.ts";
 import { ManualClock, reactions } from "../util/manual-clock.ts";
@@ -35,15 +35,16 @@ export class SessionFixture implements Attachment, TopicConnector {
   /** The promise that detach() returns. */
   detaching: Promise<void> = Promise.resolve();
 
-  constructor(options: { readonly operationTimeoutMs?: number; readonly maxReconnects?: number } = {}) {
+  constructor({ maxReconnects, ...options }: Partial<SessionOptions> & { readonly maxReconnects?: number } = {}) {
     this.session = new Session({
       ...testContext(this.clock),
       kind: "producer",
       topic: TOPIC,
       attachment: this,
       connector: this,
-      backoff: { ...DEFAULT_BACKOFF, maxReconnects: options.maxReconnects },
-      operationTimeoutMs: options.operationTimeoutMs ?? 30_000,
+      backoff: { ...DEFAULT_BACKOFF, maxReconnects },
+      operationTimeoutMs: 30_000,
+      ...options,
     });
   }
 

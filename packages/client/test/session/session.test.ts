@@ -1,9 +1,10 @@
-import { Deferred } from "@pulsewire/protocol/internal";
+import { Deferred, silentLogger } from "@pulsewire/protocol/internal";
 import { describe, expect, it } from "vitest";
 import {
   AuthenticationError,
   ConnectError,
   ConsumerBusyError,
+  IncompatibleSchemaError,
   NotConnectedError,
   ProducerBusyError,
   ServiceNotReadyError,
@@ -243,6 +244,25 @@ describe("reconnecting", () => {
     await fixture.clock.advance(400);
     await fixture.becomeReady();
     expect(fixture.session.state).toBe("ready");
+  });
+
+  it.each([
+    ["orders", 1],
+    ["jobs=acme=", 5],
+  ])("warns of a refused schema on %s at refusal %i, as a tenant's may be an erase", async (name, expected) => {
+    const warnings: string[] = [];
+    const warn = (text: string) => void warnings.push(text);
+    const logger = { ...silentLogger, warn, error: warn };
+    const fixture = new SessionFixture({ topic: `persistent://public/default/${name}`, logger });
+    await fixture.openAndLose();
+    let refusals = 0;
+    for (; warnings.length === 0 && refusals < 10; refusals++) {
+      await fixture.clock.advance(100 * 2 ** refusals);
+      await fixture.giveConnection();
+      last(fixture.attaches).result.reject(new IncompatibleSchemaError("Failed to add schema to an active topic"));
+      await reactions();
+    }
+    expect(refusals).toBe(expected);
   });
 
   it("retries rejected credentials", async () => {
