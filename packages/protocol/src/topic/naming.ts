@@ -138,6 +138,8 @@ export function memberTemplateOf(name: string): string {
   return member === undefined ? name : `${memberTopicOf(member.family, "{id}")}${member.suffix}`;
 }
 
+export const FAMILY_NAME_RULE = 'free of "=", "-partition-", "-RETRY" and "-DLQ"';
+
 /** Whether the names of members could be derived from this one, and told apart from it. */
 export function isFamilyName(name: string): boolean {
   return !/(?:=|-partition-)[^/]*$|-(?:DLQ|RETRY)$/.test(name);
