@@ -17,7 +17,10 @@ export interface WaitUntilHandledOptions {
   /** Measured on the system clock. Default: 10 000. */
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** False lets retry delays pass in real time. Default: true, unless they add up to less than 5 seconds. */
+  /**
+   * False lets retry delays pass in real time. Default: true, unless they add up to less than 5 seconds and no
+   * `RateLimitedError` has paused a topic.
+   */
   readonly skipDelays?: boolean | undefined;
 }
 
@@ -130,9 +133,9 @@ function delaySkipper(): (unfinished: readonly Progress[]) => void {
   };
 }
 
-/** A test that has shortened the delays may rely on them. */
+/** A test that has shortened the delays may rely on them. They say nothing about the length of a rate limit's pause. */
 function hasShortRetries({ workers }: Progress): boolean {
-  return workers.length > 0 && workers.every(({ retriesMs }) => retriesMs < 5000);
+  return workers.length > 0 && workers.every((worker) => worker.retriesMs < 5000 && !worker.isRateLimited());
 }
 
 function describeProgress({ subscription, backlog, scheduled, workers }: Progress): string {

@@ -180,9 +180,9 @@ it("keeps the delays that a test has shortened itself", async () => {
   await pulsar.broker.waitUntilHandled("orders", "s", { skipDelays: true });
 });
 
-it("skips the pause of a rate limit", async () => {
+it.for([10, 2])("skips the pause of a rate limit, with %i attempts", async (maxAttempts) => {
   const handler = vi.fn<() => Promise<void>>().mockRejectedValueOnce(new RateLimitedError("busy", HOUR_MS));
-  await start({ handler });
+  await start({ handler, retry: { maxAttempts } });
   await send(["a"]);
   await pulsar.broker.waitUntilHandled("orders", "s");
   expect(handler).toHaveBeenCalledTimes(2);

@@ -28,6 +28,7 @@ export function addLocalWorker(
     topics: topics.map(fullName),
     retriesMs,
     isCircuitOpen: () => workload.outageSinceMs !== undefined,
+    isRateLimited: () => workload.hasPausedTopic,
     isCallingHandler: () => workload.calls.length > 0,
     pendingMessages: () => workload.held.count + workload.queued,
     skipDelays,
