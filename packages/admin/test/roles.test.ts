@@ -107,6 +107,15 @@ describe("topicCommands with the lists of all roles", () => {
     ]);
   });
 
+  it("names the policies that a family's namespace needs", () => {
+    const topicPer = { of: (tenant: string) => tenant, subscription: "s" };
+    const jobs = defineTopic({ name: "a/b/jobs", schema: Schema.string, topicPer });
+    const commands = topicCommands({ api: [producerTopics({ topic: jobs }), producerTopics({ topic: notes })] });
+    expect(commands.split("\n").filter((line) => line.includes("auto-topic-creation"))).toEqual([
+      expect.stringMatching(/^# For topicPer, a\/b also needs the policies /u),
+    ]);
+  });
+
   it("asks for a promise to be awaited", () => {
     expect(() => topicCommands({ shop: Promise.resolve([]) })).toThrow(/shop.*awaited/u);
   });

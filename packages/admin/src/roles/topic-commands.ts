@@ -5,6 +5,7 @@ import { schemaBodyOf } from "../schemas.ts";
 import { type ClusterChange, creationOf } from "./cluster-change.ts";
 import { type ClusterDeclaration, type ClusterNeeds, joinRoles } from "./cluster-declaration.ts";
 import {
+  familyNamespaces,
   isNamespace,
   isSystemNamespace,
   wantedGrants,
@@ -14,6 +15,7 @@ import {
 } from "./wanted.ts";
 
 const REPLACES = "# A grant replaces the role's actions on its topic or namespace, and a policy replaces the topic's.";
+const FAMILY_POLICIES = "the policies auto-topic-creation, auto-subscription-creation and schema-auto-update";
 
 /**
  * Returns the `pulsar-admin` commands that create the declared topics and subscriptions, one per line and quoted for a
@@ -52,7 +54,9 @@ export function allCommandsOf(needs: ClusterNeeds): string[] {
     if (minutes > 0) changes.push({ kind: "retention", target, minutes, megabytes: -1 });
     if (subscriptions.size === 0) changes.push({ kind: "keep-idle", target });
   }
-  return [REPLACES, ...changes.map(commandOf)];
+  // Like apply, the commands leave these policies to the operator.
+  const notes = Array.from(familyNamespaces(needs), (name) => `# For topicPer, ${name} also needs ${FAMILY_POLICIES}.`);
+  return [REPLACES, ...notes, ...changes.map(commandOf)];
 }
 
 function creationWithCompaction(declared: DeclaredTopic): ClusterChange[] {
