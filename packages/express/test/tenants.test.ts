@@ -1,3 +1,4 @@
+import { EmbeddedBroker } from "@pulsewire/broker";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { Schema } from "@pulsewire/client";
 import { defineTopic, type TopicDefinition } from "@pulsewire/protocol/topics";
@@ -5,7 +6,7 @@ import express, { type Request } from "express";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { z } from "zod";
 import type { ExpressPulsarOptions } from "../src/index.ts";
-import { ONE_CALLER, post, pulsarFor, read, serve } from "./serve.ts";
+import { addCleanup, ONE_CALLER, post, pulsarFor, read, serve } from "./serve.ts";
 import { EventClient } from "./sse/event-client.ts";
 
 const broker = useEmbeddedBroker({ beforeAll, afterAll });
@@ -16,7 +17,7 @@ const OTHER_TENANT = { status: 422, body: { errors: [{ pointer: "", message: exp
 /** Stands in for authentication. */
 const tenantOf = (request: Request): string => request.query["as"] as string;
 
-async function setUp(options: Pick<ExpressPulsarOptions, "maxTopics"> = {}) {
+async function setUp(options: Pick<ExpressPulsarOptions, "maxTopics" | "serviceUrl"> = {}) {
   const logger = { debug() {}, info() {}, warn: vi.fn(), error: vi.fn() };
   const pulsar = pulsarFor({ serviceUrl: broker.serviceUrl, logger, ...options });
   const app = express().use(express.json({ strict: false }), pulsar.middleware());
@@ -130,6 +131,21 @@ it("keeps a new tenant's job, also after its topic was deleted", async () => {
     await consumer.close();
     broker.broker.deleteTopic(name);
   }
+});
+
+it("answers a known tenant with a 503 while no broker runs, and with a 202 as soon as one does", async () => {
+  const first = await EmbeddedBroker.start();
+  addCleanup(() => first.close());
+  const { serviceUrl } = first;
+  const { pulsar, app, topic, url } = await setUp({ serviceUrl });
+  app.post("/", pulsar.publish({ topic }));
+  const send = async () => (await post(`${url}?as=a`, { tenant: "a" })).status;
+  expect(await send()).toBe(202);
+  await Promise.all([new Promise((resolve) => pulsar.client.on("disconnected", resolve)), first.close()]);
+  expect([await send(), await send()]).toEqual([503, 503]);
+  const second = await EmbeddedBroker.start({ port: Number(new URL(serviceUrl).port) });
+  addCleanup(() => second.close());
+  expect(await send()).toBe(202);
 });
 
 it("pulls one tenant's jobs", async () => {

@@ -50,9 +50,13 @@ export class PartitionWaits {
     this.#options = options;
   }
 
-  /** @param deadline the call's own timeout, if the user set one */
+  /**
+   * @param deadline the call's own timeout, if the user set one
+   * @param connectsOnDemand whether the producer only looks for a broker while a message waits
+   */
   whileDisconnected(
     deadline: { readonly signal: AbortSignal; readonly timeoutMs: number } | undefined,
+    connectsOnDemand: boolean,
   ): WhileDisconnected {
     const { attachTimeoutMs, givenConnectTimeoutMs, maxPendingMessages } = this.#options;
     const limitMs = Math.max(attachTimeoutMs, deadline?.timeoutMs ?? 0);
@@ -63,7 +67,9 @@ export class PartitionWaits {
       const waiter = { topic, lostAt, endsAt, withdraw };
       // A move would have ended by now, so callers should not queue up.
       const problem = this.#problemOf(waiter, disconnectedMs > (givenConnectTimeoutMs ?? limitMs));
-      if (problem !== undefined) {
+      // If nothing is reconnecting, the latest check may date from an outage that has long ended.
+      const needsNewCheck = connectsOnDemand && waitingMessages === 0;
+      if (problem !== undefined && !needsNewCheck) {
         void this.#availability.cluster.run();
         throw problem;
       }

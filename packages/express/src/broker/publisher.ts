@@ -5,7 +5,7 @@ import { HttpProblem } from "../http/http-problem.ts";
 import { problemOf, toHttpProblem, unavailable } from "../http/problem-of.ts";
 import type { PartitionWaits } from "./partition-waits.ts";
 import type { RouteProducers } from "./route-producers.ts";
-import type { RouteTopic } from "./route-topic.ts";
+import { isMember, type RouteTopic } from "./route-topic.ts";
 
 /** Message fields other than the value. See the client's `ProducerMessage`. */
 export type MessageOptions = Omit<ProducerMessage<Uint8Array>, "value" | "schema" | "encryptionContext">;
@@ -78,10 +78,14 @@ export class Publisher<T = Uint8Array> {
       if (limitMs !== undefined) deadline = startDeadline(limitMs);
       const outgoing = isConnecting ? copyOf({ ...message, value }) : { ...message, value };
       const producer = isConnecting ? await attached(known, deadline?.signal) : known;
+      const connectsOnDemand = isMember(topic);
       const options =
-        producer.state === "ready" && !this.#options.startsLazily
+        producer.state === "ready" && !this.#options.startsLazily && !connectsOnDemand
           ? deadline && { signal: deadline.signal }
-          : { signal: deadline?.signal, [WHILE_DISCONNECTED]: this.#waits.whileDisconnected(deadline) };
+          : {
+              signal: deadline?.signal,
+              [WHILE_DISCONNECTED]: this.#waits.whileDisconnected(deadline, connectsOnDemand),
+            };
       return toResult(await producer.send(outgoing, options), name, message.sequenceId);
     } catch (error) {
       if (PulsarError.isPulsarError(error) && error.code === "SCHEMA_SERIALIZATION")

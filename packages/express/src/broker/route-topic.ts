@@ -5,6 +5,7 @@ import {
   isDefinition,
   isFamily,
   isText,
+  memberSubscriptionOf,
   partsOf,
   wholeFamily,
 } from "@pulsewire/protocol/internal";
@@ -18,6 +19,11 @@ let lastId = 0;
 
 export function isTopic(value: unknown): value is RouteTopic {
   return isText(value) || isDefinition(value);
+}
+
+/** Whether it is a tenant's topic, whose producer stays `ready` while it has no broker. */
+export function isMember(topic: RouteTopic): boolean {
+  return typeof topic !== "string" && memberSubscriptionOf(partsOf(topic), topic.name) !== undefined;
 }
 
 export function isTopicList(value: unknown): boolean {
