@@ -49,7 +49,7 @@ export interface ExpressPulsarOptions {
   readonly producer?: RouteProducerOptions | undefined;
   /**
    * Maximum topics with an open producer. At the limit, an idle producer is evicted or the request gets a 503. Default
-   * 100. The tenants' topics of `topicPer` are counted apart, and may be ten times as many.
+   * 100. The tenants' topics of `topicPer` do not count.
    */
   readonly maxTopics?: number | undefined;
   /**

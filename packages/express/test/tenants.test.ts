@@ -89,7 +89,7 @@ it("allows only the listed tenants with allowTopics, and checks the tenant of a 
   }
 });
 
-it("keeps ten times maxTopics producers for tenants, beside those of other topics", async () => {
+it("keeps the producers of all busy tenants beside maxTopics, and closes those of unused ones", async () => {
   const { pulsar, app, jobs, topic, url } = await setUp({ maxTopics: 1 });
   app.post("/", pulsar.publish({ topic }));
   app.post("/other", pulsar.publish({ topic: broker.topic() }));
@@ -97,13 +97,16 @@ it("keeps ten times maxTopics producers for tenants, beside those of other topic
   const send = async (tenant: string) => (await post(`${url}?as=${tenant}`, { tenant })).status;
   for (const _ of [1, 2]) {
     expect((await post(`${url}/other`, {})).status).toBe(202);
-    expect(await Promise.all([..."0123456789"].map(send))).toEqual(Array(10).fill(202));
+    expect(await Promise.all([..."0123456789ab"].map(send))).toEqual(Array(12).fill(202));
   }
-  expect(create).toHaveBeenCalledTimes(11);
-  expect(await send("new")).toBe(202);
+  expect(create).toHaveBeenCalledTimes(13);
+  const now = performance.now.bind(performance);
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + 60_001);
+  addCleanup(() => clock.mockRestore());
+  expect([await send("0"), await send("new")]).toEqual([202, 202]);
   app.get("/", pulsar.readiness({ showTopics: true }));
   const { producers } = (await (await fetch(url)).json()) as { producers: object };
-  expect(Object.keys(producers).filter((name) => name.startsWith(`${jobs.name}=`))).toHaveLength(10);
+  expect(Object.keys(producers).filter((name) => name.startsWith(`${jobs.name}=`))).toHaveLength(2);
 });
 
 it.each([false, true])("streams and resumes only the caller's own jobs (shared: %s)", async (isShared) => {

@@ -6,6 +6,8 @@ import { shuttingDown, tooMany } from "../http/problem-of.ts";
 export class RouteProducer<T> {
   /** The topic's full name. */
   readonly topic: string;
+  /** The `performance.now()` time of the latest request. Set only for a tenant's topic. */
+  usedAtMs: number | undefined;
   readonly #creating: Promise<Producer<T>>;
   readonly #maxWaiting: number;
   readonly #unwanted: AbortController = new AbortController();

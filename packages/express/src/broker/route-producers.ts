@@ -1,11 +1,11 @@
 import type { Producer, ProducerOptions, ProducerState } from "@pulsewire/client";
-import { NOT_EXCLUSIVE, resolveProducerOptions } from "@pulsewire/client/internal";
-import { memberSubscriptionOf, partsOf, topicNameOf } from "@pulsewire/protocol/internal";
+import { MEMBER_IDLE_MS, NOT_EXCLUSIVE, resolveProducerOptions } from "@pulsewire/client/internal";
+import { topicNameOf } from "@pulsewire/protocol/internal";
 import { tooMany } from "../http/problem-of.ts";
 import { refuseOption } from "../option-reader.ts";
 import type { Availability } from "./availability.ts";
 import { RouteProducer } from "./route-producer.ts";
-import { type RouteTopic, sharingKeyOf } from "./route-topic.ts";
+import { isMember, type RouteTopic, sharingKeyOf } from "./route-topic.ts";
 
 /** Producer options shared by all routes. */
 export type RouteProducerOptions = Omit<ProducerOptions<unknown>, "topic" | "schema" | "name" | "blockIfQueueFull">;
@@ -39,17 +39,17 @@ export type CreateProducer<T> = (
   signal: AbortSignal,
 ) => Promise<Producer<T>>;
 
-/** Tenants' topics have their own limit, this multiple of `maxTopics`, so that they cannot evict the other producers. */
-const MEMBERS_PER_TOPIC = 10;
-
-/** An LRU pool with one lazily created producer per topic and definition. Only idle producers are evicted. */
+/**
+ * An LRU pool with one lazily created producer per topic and definition. Only idle producers are evicted.
+ *
+ * Tenants' topics do not count toward the limit, because busy tenants would evict each other on every request.
+ */
 export class RouteProducers<T = Uint8Array> {
   readonly #availability: Availability;
   readonly #options: RouteProducersOptions;
   readonly #create: CreateProducer<T>;
   /** Keyed by `sharingKeyOf`, most recently used last. */
   readonly #producers: Map<string, RouteProducer<T>> = new Map();
-  readonly #members: WeakSet<RouteProducer<T>> = new WeakSet();
   #lastKey: string | undefined;
 
   constructor(availability: Availability, options: RouteProducersOptions, create: CreateProducer<T>) {
@@ -110,6 +110,7 @@ export class RouteProducers<T = Uint8Array> {
       this.#producers.delete(key);
       return this.#add(key, topic);
     }
+    if (known.usedAtMs !== undefined) known.usedAtMs = performance.now();
     if (key !== this.#lastKey) {
       this.#producers.delete(key);
       this.#producers.set(key, known);
@@ -121,12 +122,11 @@ export class RouteProducers<T = Uint8Array> {
   #add(key: string, topic: RouteTopic): RouteProducer<T> {
     const options = { ...this.#options.producer, topic };
     const name = topicNameOf(topic);
-    const isMember = memberSubscriptionOf(partsOf(topic), name) !== undefined;
-    if (this.#producers.size >= this.#options.maxTopics) this.#makeRoom(isMember);
+    if (this.#producers.size >= this.#options.maxTopics) this.#makeRoom(topic);
     const create = (unwanted: AbortSignal): Promise<Producer<T>> =>
       this.#availability.attach((signal) => this.#create(options, signal), unwanted, name);
     const producer = new RouteProducer(name, create, options.maxPendingMessages);
-    if (isMember) this.#members.add(producer);
+    if (isMember(topic)) producer.usedAtMs = performance.now();
     this.#producers.set(key, producer);
     this.#lastKey = key;
     // Lets the next request retry. This one gets the error through its own promise.
@@ -136,12 +136,20 @@ export class RouteProducers<T = Uint8Array> {
     return producer;
   }
 
-  #makeRoom(isMember: boolean): void {
-    const ofKind = [...this.#producers].filter(([, producer]) => this.#members.has(producer) === isMember);
-    if (ofKind.length < this.#options.maxTopics * (isMember ? MEMBERS_PER_TOPIC : 1)) return;
-    const idle = ofKind.find(([, producer]) => producer.isIdle);
+  #makeRoom(topic: RouteTopic): void {
+    const unusedSinceMs = performance.now() - MEMBER_IDLE_MS;
+    const counted: [string, RouteProducer<T>][] = [];
+    for (const [key, producer] of this.#producers) {
+      if (producer.usedAtMs === undefined) counted.push([key, producer]);
+      else if (producer.usedAtMs < unusedSinceMs && producer.isIdle) this.#evict(key, producer);
+    }
+    if (isMember(topic) || counted.length < this.#options.maxTopics) return;
+    const idle = counted.find(([, producer]) => producer.isIdle);
     if (idle === undefined) throw tooMany(503, "Too many topics are in use.");
-    const [key, producer] = idle;
+    this.#evict(...idle);
+  }
+
+  #evict(key: string, producer: RouteProducer<T>): void {
     this.#producers.delete(key);
     void producer.close();
   }
