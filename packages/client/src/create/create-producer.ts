@@ -1,6 +1,6 @@
 import { isScalable, parseMemberName } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
-import { NotAllowedError } from "../errors.ts";
+import { NotAllowedError, TopicNotFoundError } from "../errors.ts";
 import { withMissingGrant } from "../faults/missing-grant.ts";
 import { PartitionProducer } from "../producer/partition-producer.ts";
 import { PartitionedProducer } from "../producer/partitioned-producer.ts";
@@ -34,7 +34,14 @@ export async function createProducer<T>(
 }
 
 function explained(error: unknown, options: ProducerSettings): unknown {
-  return withMissingGrant(withMissingSubscription(error, options), grantOf(options));
+  return withMissingGrant(withMissingSubscription(withMissingTopic(error, options), options), grantOf(options));
+}
+
+function withMissingTopic(error: unknown, { tenancy }: ProducerSettings): unknown {
+  if (tenancy === undefined || !hasCode(error, "TOPIC_NOT_FOUND")) return error;
+  const { message, topic, serverError, serverMessage } = error;
+  const advice = "topicPer creates a topic for each tenant, so allow automatic topic creation in the namespace";
+  return new TopicNotFoundError(`${message}; ${advice}`, { topic, serverError, serverMessage, cause: error });
 }
 
 /** The broker's refusal does not name the subscription, and a dead letter producer has one by default. */

@@ -202,6 +202,14 @@ onEachBroker("a family's producer", (behaviour) => {
     expect(await topicsOf(context)).toEqual(["", "=a="]);
   });
 
+  behaviour("names the policy that keeps it from creating a tenant's topic", async (context) => {
+    const producer = await context.connect({ logger }).createProducer({ topic: familyOf(context) });
+    await context.admin.namespaces.setAutoTopicCreation(context.namespace, { allowAutoTopicCreation: false });
+    const refusal = { code: "TOPIC_NOT_FOUND", message: expect.stringContaining("allow automatic topic creation") };
+    let tenant = 0;
+    await eventually(() => expect(producer.send(job(`t${tenant++}`))).rejects.toMatchObject(refusal));
+  });
+
   behaviour("commits and aborts the first jobs of new tenants, and delays a job", async (context) => {
     const jobs = familyOf(context);
     const client = context.connect();
