@@ -300,6 +300,23 @@ onEachBroker("a family's producer", (behaviour) => {
     ["long"],
   );
 
+  behaviour(
+    "says that another producer took its name while it was idle",
+    async (context) => {
+      const options = { topic: familyOf(context).for("a"), name: "named", sendTimeoutMs: 1500 };
+      const { client, passMinute } = await watchedClient(context);
+      const producer = await client.createProducer(options);
+      passMinute();
+      await eventually(() => context.connect().createProducer(options));
+      await expect(producer.send(job("a"))).rejects.toMatchObject({
+        code: "TIMEOUT",
+        cause: { code: "PRODUCER_BUSY" },
+      });
+    },
+    undefined,
+    ["long"],
+  );
+
   behaviour("closes the producers of idle tenants only, and keeps their statistics", async (context) => {
     const jobs = familyOf(context);
     const { client, registered, passMinute } = await watchedClient(context);

@@ -155,6 +155,7 @@ export class MemberProducer<T> implements SendTarget {
       } catch (error) {
         // After a lost connection, the broker may still hold this producer's name.
         if (isTransient(error) || hasCode(error, "PRODUCER_BUSY")) {
+          sends.lastError = error as PulsarError;
           await sleep(RETRY_DELAY_MS, this.#settings.context.clock, signal).catch(() => {});
         } else sends.fail(error);
       }

@@ -23,6 +23,8 @@ interface Held extends EncodedSend {
  * the send timeout, its signal and its transaction already apply.
  */
 export class UnconnectedSends<T> {
+  /** Why the latest attempt to connect has failed. */
+  lastError: PulsarError | undefined;
   readonly #settings: TargetSettings<T>;
   readonly #recorder: ProducerStatisticsRecorder;
   readonly #onEmptied: () => void;
@@ -153,7 +155,7 @@ export class UnconnectedSends<T> {
 
   #onTimeout(): void {
     const { topic, sendTimeoutMs } = this.#settings.options;
-    const cause = this.#settings.context.refusals?.find(topic);
+    const cause = this.#settings.context.refusals?.find(topic) ?? this.lastError;
     const text = `timed out after ${sendTimeoutMs} ms connecting to ${topic}`;
     this.fail(new TimeoutError(cause === undefined ? text : `${text}: ${cause.message}`, { topic, cause }));
   }
