@@ -3,6 +3,7 @@ import { schemaInfoToWire } from "@pulsewire/protocol";
 import { anySignal, type DefinitionParts, untilAborted } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { RetriedRefusals } from "../core/retried-refusals.ts";
+import { PulsarError } from "../errors.ts";
 import {
   type ProducerSettings,
   type ResolvedProducerOptions,
@@ -11,7 +12,6 @@ import {
 import type { TopicProducer } from "../producer/topic-producer.ts";
 import { registerSchema } from "../schema/register-schema.ts";
 import type { Schema } from "../schema/schema.ts";
-import { hasCode } from "../util/has-code.ts";
 import { inRootContext } from "../util/root-context.ts";
 
 type Create<T> = (
@@ -22,6 +22,9 @@ type Create<T> = (
 
 type Check<T> = Pick<ResolvedProducerOptions<T>, "topic" | "schema"> &
   Pick<ProducerSettings, "initialSubscriptionName" | "encryptionKeys" | "cryptoKeyReader">;
+
+/** What is left on the plain topic from before `topicPer` must not stop the tenants. */
+const LEFTOVERS = ["PRODUCER_BLOCKED_QUOTA_EXCEEDED", "TOPIC_TERMINATED", "PRODUCER_FENCED", "PRODUCER_BUSY"];
 
 /** By client, definition and topic. A check that has failed is removed. */
 const checks: WeakMap<object, WeakMap<DefinitionParts, Map<string, Promise<void>>>> = new WeakMap();
@@ -64,8 +67,7 @@ async function run<T>(given: Check<T>, context: ClientContext, create: Create<T>
   try {
     await (await create(options, { ...context, refusals }, signal)).close();
   } catch (error) {
-    // The backlog from before `topicPer` must not stop the tenants.
-    if (!hasCode(error, "PRODUCER_BLOCKED_QUOTA_EXCEEDED")) throw error;
+    if (!PulsarError.isPulsarError(error) || !LEFTOVERS.includes(error.code)) throw error;
     await registerWithoutProducer(error.topic ?? topic, schema, context, closed);
   } finally {
     context.refusals?.clear(refusals);

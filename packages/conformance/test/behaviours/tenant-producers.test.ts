@@ -202,6 +202,19 @@ onEachBroker("a family's producer", (behaviour) => {
     expect(await topicsOf(context)).toEqual(["", "=a="]);
   });
 
+  for (const state of ["is terminated", "has an exclusive producer"]) {
+    behaviour(`serves the tenants and checks the schema if the plain topic ${state}`, async (context) => {
+      const jobs = familyOf(context);
+      const client = context.connect({ logger });
+      const plain = defineTopic({ name: jobs.name, validator: Job });
+      const earlier = await client.createProducer({ topic: plain, accessMode: "Exclusive" });
+      if (state === "is terminated") await earlier.close().then(() => context.admin.topics.terminateTopic(jobs.name));
+      await (await client.createProducer({ topic: jobs })).send(job("a"));
+      const changed = defineTopic({ name: jobs.name, validator: Job.extend({ n: z.string() }), topicPer });
+      await expect(client.createProducer({ topic: changed })).rejects.toMatchObject({ code: "INCOMPATIBLE_SCHEMA" });
+    });
+  }
+
   behaviour("names the policy that keeps it from creating a tenant's topic", async (context) => {
     const producer = await context.connect({ logger }).createProducer({ topic: familyOf(context) });
     await context.admin.namespaces.setAutoTopicCreation(context.namespace, { allowAutoTopicCreation: false });
