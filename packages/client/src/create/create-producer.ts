@@ -57,7 +57,8 @@ function withMissingSubscription(error: unknown, { initialSubscriptionName, tena
 }
 
 /** Apache Pulsar reports a missing `consume` permission for the initial subscription as one to produce. */
-function grantOf({ topic, initialSubscriptionName }: ProducerSettings): string {
+function grantOf({ topic, initialSubscriptionName, tenancy }: ProducerSettings): string {
+  if (tenancy !== undefined) return 'both "produce" and "consume" on the whole namespace, which topicPer needs';
   if (initialSubscriptionName === undefined) return '"produce" on the topic or its namespace';
   const reason = `because of the initial subscription "${initialSubscriptionName}", even if that exists`;
   return `both "produce" and "consume" on ${topic}; it needs "consume" ${reason}`;

@@ -13,6 +13,7 @@ import { pulsarClient } from "./security/pulsar-client.ts";
 import { readiness } from "./security/readiness.ts";
 import { revokedGrants } from "./security/revoked-grants.ts";
 import { sessions } from "./security/sessions.ts";
+import { tenantGrants } from "./security/tenant-grants.ts";
 import { tls } from "./security/tls.ts";
 import { tokens } from "./security/tokens.ts";
 
@@ -23,6 +24,7 @@ onProfile("a broker with TLS, tokens, certificates and passwords", "secured", (b
     tokens,
     clusterProbe,
     deadLetterGrants,
+    tenantGrants,
     readiness,
     revokedGrants,
     expiry,
