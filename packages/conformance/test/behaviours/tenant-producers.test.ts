@@ -330,6 +330,23 @@ onEachBroker("a family's producer", (behaviour) => {
     ["long"],
   );
 
+  behaviour("resends a job that is pending at a disconnect", async (context) => {
+    const jobs = familyOf(context);
+    const { client, proxy } = await watchedClient(context);
+    const producer = await client.createProducer({ topic: jobs });
+    const isWritten = new Deferred<void>();
+    proxy.onFrame(({ command }) => {
+      if (command.type !== "SEND" || isWritten.isSettled) return pass;
+      isWritten.resolve();
+      return { kind: "drop" };
+    });
+    const sent = producer.send(job("a", 1));
+    await isWritten.promise;
+    proxy.cutAll();
+    await Promise.all([sent, producer.send(job("a", 2))]);
+    expect(numbersOf(await take(context, jobs.for("a"), 2))).toEqual([1, 2]);
+  });
+
   behaviour("closes the producers of idle tenants only, and keeps their statistics", async (context) => {
     const jobs = familyOf(context);
     const { client, registered, passMinute } = await watchedClient(context);
