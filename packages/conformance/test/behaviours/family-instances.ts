@@ -9,8 +9,8 @@ import { startNestService } from "../../src/suite/nest-service.ts";
 
 export type Context = BehaviourContext<BehaviourBroker>;
 type Settings = Partial<
-  Pick<WorkerSettings, "subscription" | "ordering" | "retry" | "concurrency" | "circuitBreaker" | "deadLetter">
->;
+  Pick<WorkerSettings, "subscription" | "ordering" | "retry" | "concurrency" | "circuitBreaker" | "deadLetter" | "maxMessagesPerSecond">
+> & { readonly consumer?: { readonly receiverQueueSizeBytes: number } };
 
 export const Job = z.object({ tenant: z.string(), id: z.int() });
 export type Job = z.infer<typeof Job>;

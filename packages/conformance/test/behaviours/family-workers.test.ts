@@ -1,4 +1,5 @@
 // @module-tag long-on-pulsar
+import { setTimeout as sleep } from "node:timers/promises";
 import { DeadLetterError, RateLimitedError } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
@@ -71,6 +72,43 @@ for (const [name, start] of Object.entries(familyInstances)) {
         await expect.poll(() => failed, SOON).toBeGreaterThan(most * 0.9);
         await sendJobs(context, "quiet", 1);
         expect(await failedBefore.promise).toBeLessThanOrEqual(most);
+      });
+    }
+
+    behaviour("continues past a tenant's own retry while another tenant's retries fill their room", async (context) => {
+      let failed = 0;
+      const calls: number[] = [];
+      await sendJobs(context, "dead", 400);
+      const settings = { retry: { mode: "nack", minDelayMs: 600_000 }, consumer: { receiverQueueSizeBytes: 8000 } } as const;
+      await start(context, settings, ({ tenant, id }) =>
+        tenant === "dead" ? ++failed && fail() : calls.push(id) && id === 0 && fail(),
+      );
+      await expect.poll(() => failed, SOON).toBeGreaterThan(40);
+      await sendJobs(context, "quiet", 5);
+      await expect.poll(() => calls, SOON).toEqual([0, 1, 2, 3, 4]);
+      expect(failed).toBeLessThan(400);
+    });
+
+    for (const [limit, settings] of [
+      ["slot", { concurrency: 1 }],
+      ["rate limit", { maxMessagesPerSecond: 100 }],
+    ] as const) {
+      behaviour(`takes turns between one tenant's due retries and others' jobs at the ${limit}`, async (context) => {
+        let [retried, handled] = [0, 0];
+        const retry = { mode: "nack", minDelayMs: 100, maxDelayMs: 100, maxAttempts: 10_000 } as const;
+        await sendJobs(context, "dead", 64);
+        await start(context, { ...settings, retry }, async ({ tenant }, { attempt }) => {
+          await sleep(10);
+          if (tenant === "busy") return handled++;
+          retried += Number(attempt > 1);
+          return fail();
+        });
+        await expect.poll(() => retried, SOON).toBeGreaterThan(20);
+        await sendJobs(context, "busy", 500);
+        await expect.poll(() => handled, SOON).toBeGreaterThan(0);
+        const before = retried;
+        await expect.poll(() => retried, SOON).toBeGreaterThan(before + 5);
+        expect(handled).toBeLessThan(500);
       });
     }
 

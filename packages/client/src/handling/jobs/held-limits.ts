@@ -37,10 +37,10 @@ export class HeldLimits {
     return this.#workload.held.bytes < this.#maxBytes;
   }
 
-  /** Whether the jobs use less than half of each limit, counting those of paused topics. */
-  get areUnderHalf(): boolean {
+  /** The part of the fuller limit that the jobs use, counting those of paused topics. */
+  get usedShare(): number {
     const { count, bytes } = this.#workload.held;
-    return count < this.#active + this.#maxWaiting / 2 && bytes < this.#maxBytes / 2;
+    return Math.max((count - this.#active) / this.#maxWaiting, bytes / this.#maxBytes);
   }
 
   /** Whether the jobs have reached the limit on their number or their bytes. */

@@ -10,6 +10,9 @@ import type { Phase, Rule, RuleContext } from "../rule.ts";
  */
 const CALLS_PER_FREE_SLOT = 3;
 
+/** The part of the limits that waiting jobs may use. The rest stays free for tenants that have none waiting. */
+const WAITING_SHARE = 0.75;
+
 /** A tenant that has jobs in the scheduler. Its topic and its retry topic count together. */
 interface Tenant {
   held: number;
@@ -23,8 +26,10 @@ export class FairSlots implements Rule {
   readonly #tenants: Map<string, Tenant> = new Map();
   /** The tenant's topic for each receiver queue. */
   readonly #origins: WeakMap<object, string> = new WeakMap();
-  /** The jobs that were taken earlier, such as retries in process, and found their tenant without a slot. */
+  /** The jobs that were taken earlier, such as retries in process, and wait for a slot or for their turn. */
   readonly #kept: Map<Tenant, Job[]> = new Map();
+  /** Kept jobs take turns with the receiver queues, because no message is taken while a job is ready. */
+  #isTurnOfQueues = false;
 
   constructor(context: RuleContext) {
     this.#context = context;
@@ -34,16 +39,16 @@ export class FairSlots implements Rule {
     const tenant = this.#tenants.get(this.#originOf(next));
     if (tenant === undefined) return true;
     const { plan, workload } = this.#context;
-    const { held, limits, slots, outageSinceMs, pausedJobs } = workload;
-    // Otherwise the retries of a tenant that fails quickly would use up the limit for everyone.
-    if (tenant.held > tenant.running && !limits.areUnderHalf) return false;
+    const { held, slots, outageSinceMs, pausedJobs } = workload;
+    if (this.#kept.has(tenant) || !this.#hasRoom(tenant)) return false;
     if (!retriesKeepSlots(plan) || outageSinceMs !== undefined) return this.#hasSlot(tenant);
     return tenant.held < CALLS_PER_FREE_SLOT * (slots.limit - held.count + pausedJobs + slots.released);
   }
 
   keeps(job: Job): boolean {
     const tenant = this.#tenantOf(job);
-    if (this.#context.workload.drain !== undefined || (!this.#kept.has(tenant) && this.#hasSlot(tenant))) return false;
+    const { drain, ready } = this.#context.workload;
+    if (drain !== undefined || (ready.length === 0 && !this.#kept.has(tenant) && this.#hasSlot(tenant))) return false;
     const kept = this.#kept.get(tenant);
     if (kept === undefined) this.#kept.set(tenant, [job]);
     else kept.push(job);
@@ -51,13 +56,24 @@ export class FairSlots implements Rule {
   }
 
   onAdvance(): void {
-    for (const [tenant, kept] of [...this.#kept]) {
+    if (this.#kept.size === 0) return;
+    const { workload, commands } = this.#context;
+    if (this.#isTurnOfQueues) {
+      if (workload.ready.length > 0 || !workload.slots.hasFree) return;
+      // The queues get their turn now, and may have nothing to take.
+      this.#isTurnOfQueues = false;
+      queueMicrotask(commands.advance);
+      return;
+    }
+    for (const [tenant, kept] of this.#kept) {
       if (!this.#hasSlot(tenant)) continue;
       // The tenant goes to the back, so that tenants take turns.
       this.#kept.delete(tenant);
       const jobs = kept.splice(0, kept.findIndex(isWaiting) + 1 || kept.length);
       if (kept.length > 0) this.#kept.set(tenant, kept);
-      this.#context.commands.handBack(this, jobs);
+      this.#isTurnOfQueues = true;
+      commands.handBack(this, jobs);
+      return;
     }
   }
 
@@ -70,10 +86,12 @@ export class FairSlots implements Rule {
 
   onTaken(job: Job): void {
     this.#tenantOf(job).held += 1;
+    this.#isTurnOfQueues = false;
   }
 
   onCallStarted({ jobs }: Call): void {
     this.#tenantOf(jobs[0]).running += 1;
+    if (this.#kept.size > 0) queueMicrotask(this.#context.commands.advance);
   }
 
   onCallEnded({ jobs }: Call): void {
@@ -82,6 +100,17 @@ export class FairSlots implements Rule {
 
   onReleased(job: Job): void {
     if (--this.#tenantOf(job).held === 0) this.#tenants.delete(this.#originOf(job.received));
+  }
+
+  /**
+   * A tenant's waiting jobs may use twice the room that is left, so one alone gets half of the limits. Otherwise the
+   * retries of a tenant that fails quickly would use them up for everyone.
+   */
+  #hasRoom(tenant: Tenant): boolean {
+    if (tenant.held <= tenant.running) return true;
+    const { held, limits } = this.#context.workload;
+    const { usedShare } = limits;
+    return (usedShare * tenant.held) / held.count < 2 * (WAITING_SHARE - usedShare);
   }
 
   /** Counts the ready calls as running, because they start before any other. */

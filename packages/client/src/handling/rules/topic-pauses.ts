@@ -41,7 +41,7 @@ export class TopicPauses implements Rule {
   mayTake(next: Message<unknown>): boolean {
     if (this.#pauseOf(next) === undefined) return true;
     // In a shared retry topic's queue, the message would hold up the retries of the other topics.
-    return this.#sharesRetryTopic && isRetry(next) && this.#context.workload.limits.areUnderHalf;
+    return this.#sharesRetryTopic && isRetry(next) && this.#context.workload.limits.usedShare < 0.5;
   }
 
   keeps(job: Job): boolean {
