@@ -54,6 +54,11 @@ export interface Closable {
    * part of the public interfaces.
    */
   readonly problem?: string | undefined;
+  /**
+   * Like `problem`, but may concern only one tenant, or one topic of a pattern. Readiness ignores it, because it would
+   * take every instance out of service.
+   */
+  readonly partialProblem?: string | undefined;
   /** Whether its `messageListener` has stopped, and it was not closed. Not part of the public interfaces. */
   readonly hasFailedListener?: boolean | undefined;
   /** Whether its listener must run until the others have stopped. Not part of the public interfaces. */

@@ -9,7 +9,10 @@ import { startNestService } from "../../src/suite/nest-service.ts";
 
 export type Context = BehaviourContext<BehaviourBroker>;
 type Settings = Partial<
-  Pick<WorkerSettings, "subscription" | "ordering" | "retry" | "concurrency" | "circuitBreaker" | "deadLetter" | "maxMessagesPerSecond">
+  Pick<
+    WorkerSettings,
+    "subscription" | "ordering" | "retry" | "concurrency" | "circuitBreaker" | "deadLetter" | "maxMessagesPerSecond"
+  >
 > & { readonly consumer?: { readonly receiverQueueSizeBytes: number } };
 
 export const Job = z.object({ tenant: z.string(), id: z.int() });
@@ -20,7 +23,9 @@ export interface Instance {
   close(): Promise<void>;
   /** The text of each warning and error. */
   readonly logged: string[];
+  /** Counts refusals. */
   isHealthy(): Promise<boolean>;
+  isReady(): Promise<boolean>;
 }
 
 export function familyOf({ topic: name }: Pick<Context, "topic">): TopicFamily<Job, Job> {
@@ -31,14 +36,15 @@ function connect(context: Context) {
   const logged: string[] = [];
   const log = (text: string): void => void logged.push(text);
   const client = context.connect({ logger: { debug() {}, info() {}, warn: log, error: log } });
-  return { client, logged, log, isHealthy: async () => (await client.checkHealth()).isHealthy };
+  const isHealthy = async () => (await client.checkHealth({ countRefusals: true })).isHealthy;
+  return { client, log, probes: { logged, isHealthy, isReady: async () => (await client.checkReadiness()).isReady } };
 }
 
 export const familyInstances = {
   "a worker": async (context: Context, settings: Settings, handler: Handler): Promise<Instance> => {
-    const { client, logged, isHealthy } = connect(context);
+    const { client, probes } = connect(context);
     const worker = await client.createWorker({ ...settings, topic: familyOf(context), handler });
-    return { close: () => worker.close(), logged, isHealthy };
+    return { close: () => worker.close(), ...probes };
   },
   "a Nest handler": async (context: Context, settings: Settings, handler: Handler): Promise<Instance> => {
     @Controller()
@@ -48,12 +54,12 @@ export const familyInstances = {
         return handler(job, { attempt: call.getAttempt(), signal: call.signal });
       }
     }
-    const { client, logged, log, isHealthy } = connect(context);
+    const { client, log, probes } = connect(context);
     // The server's subscription and dead letter topic are for its other handlers.
     const options = { client, retry: {}, deadLetter: { topic: `${context.topic}-all` } };
     const { app, server } = await startNestService(context, [Jobs], options);
     app.useLogger({ log() {}, warn: log, error: log });
-    return { close: () => server.close(), logged, isHealthy };
+    return { close: () => server.close(), ...probes };
   },
 };
 

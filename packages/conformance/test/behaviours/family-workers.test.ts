@@ -1,6 +1,6 @@
 // @module-tag long-on-pulsar
 import { setTimeout as sleep } from "node:timers/promises";
-import { DeadLetterError, RateLimitedError } from "@pulsewire/client";
+import { DeadLetterError, RateLimitedError, Schema } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { expect } from "vitest";
@@ -79,7 +79,10 @@ for (const [name, start] of Object.entries(familyInstances)) {
       let failed = 0;
       const calls: number[] = [];
       await sendJobs(context, "dead", 400);
-      const settings = { retry: { mode: "nack", minDelayMs: 600_000 }, consumer: { receiverQueueSizeBytes: 8000 } } as const;
+      const settings = {
+        retry: { mode: "nack", minDelayMs: 600_000 },
+        consumer: { receiverQueueSizeBytes: 8000 },
+      } as const;
       await start(context, settings, ({ tenant, id }) =>
         tenant === "dead" ? ++failed && fail() : calls.push(id) && id === 0 && fail(),
       );
@@ -251,8 +254,26 @@ for (const [name, start] of Object.entries(familyInstances)) {
       await handled.promise;
       await expect.poll(() => instance.logged.join(), SOON).toContain(member);
       expect(await instance.isHealthy()).toBe(false);
+      await expect.poll(() => instance.isReady(), SOON).toBe(true);
       await context.admin.topics.delete(member, { force: true });
       await expect.poll(() => instance.isHealthy(), SOON).toBe(true);
+    });
+
+    behaviour("stays ready, and handles the others, while a tenant's dead letter is refused", async (context) => {
+      const letters = `${context.topic}=bad=-s-DLQ`;
+      await context.admin.topics.createNonPartitionedTopic(letters);
+      await context.admin.topics.terminateTopic(letters);
+      const handled = new Deferred<void>();
+      const instance = await start(context, { retry: { minDelayMs: 600_000 } }, ({ tenant }) => {
+        if (tenant === "bad") throw new DeadLetterError("invalid");
+        handled.resolve();
+      });
+      await sendJobs(context, "bad", 20);
+      await expect.poll(() => instance.isHealthy(), SOON).toBe(false);
+      await sendJobs(context, "good", 1);
+      await handled.promise;
+      await expect.poll(() => instance.isReady(), SOON).toBe(true);
+      expect(await instance.isHealthy()).toBe(false);
     });
 
     behaviour("refuses a validator that does not fit the plain topic", async (context) => {
@@ -277,6 +298,20 @@ for (const [name, start] of Object.entries(familyInstances)) {
     });
   });
 }
+
+onEachBroker("a worker of a pattern", (behaviour) => {
+  behaviour("is unhealthy but ready if one topic refuses it at the start", async (context) => {
+    const client = context.connect({ logger: { debug() {}, info() {}, warn() {}, error() {} } });
+    await client.createProducer({ topic: `${context.topic}-odd`, schema: Schema.int32 });
+    await client.createProducer({ topic: `${context.topic}-good`, schema: Schema.string });
+    const topicsPattern = new RegExp(`${context.topic}-(odd|good)`);
+    await client.createWorker({ topicsPattern, subscription: "s", schema: Schema.string, handler() {} });
+    const { isHealthy, attachments } = await client.checkHealth();
+    expect(isHealthy).toBe(false);
+    expect(attachments.map(({ problem }) => problem).join()).toContain("is refused its subscription");
+    await expect.poll(async () => (await client.checkReadiness()).problems, SOON).toEqual([]);
+  });
+});
 
 onEachBroker("a worker of a family", (behaviour) => {
   behaviour("hears of a new tenant at once, even if the names are too long for a pattern", async (context) => {

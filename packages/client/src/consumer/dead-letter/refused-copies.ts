@@ -50,21 +50,26 @@ export class RefusedCopies {
 
   /** The reason and remedy, if the consumer is stuck. */
   get problem(): string | undefined {
+    return this.problemOf(() => true);
+  }
+
+  /** Like {@link problem}, for the retry and dead letter topics that `counts` accepts. */
+  problemOf(counts: (topic: string) => boolean): string | undefined {
     const { clock, retriedRefusalOf, held } = this.#options;
     // A producer that was attached before keeps reconnecting, so its send only fails when it times out.
     for (const copy of this.#pending) {
       const error = retriedRefusalOf(fullName(copy.topic));
-      if (isOperatorFault(error)) return describe(copy, error);
+      if (isOperatorFault(error) && counts(copy.topic)) return describe(copy, error);
     }
     if (this.#refusals.size === 0) return undefined;
     const nowMs = clock.monotonicNow();
     for (const { copy, error, untilMs } of this.#refusals.values()) {
-      if (nowMs < untilMs && copy.delivery?.isLost !== true) return describe(copy, error);
+      if (nowMs < untilMs && copy.delivery?.isLost !== true && counts(copy.topic)) return describe(copy, error);
     }
     for (const kind of ["dead letter", "retry"] as const) {
       for (const message of held?.(kind) ?? []) {
         const refusal = this.#refusals.get(identityOf(message));
-        if (refusal?.copy.kind === kind) return describe(refusal.copy, refusal.error);
+        if (refusal?.copy.kind === kind && counts(refusal.copy.topic)) return describe(refusal.copy, refusal.error);
       }
     }
     return undefined;

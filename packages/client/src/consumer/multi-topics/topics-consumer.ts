@@ -55,7 +55,7 @@ import { isList, toList } from "../to-list.ts";
 import { ConsumerSet } from "./consumer-set.ts";
 import { FanInQueue } from "./fan-in-queue.ts";
 import type { MultiTopicsConsumer, RemoveTopicOptions } from "./multi-topics-consumer.ts";
-import { consumerFactory, type PartitionFactory } from "./partition-factory.ts";
+import { consumerFactory, isDiscovered, type PartitionFactory } from "./partition-factory.ts";
 import { TopicAttachments } from "./topic-attachments.ts";
 
 const RESTORE_INTERVAL_MS = 1000;
@@ -190,11 +190,20 @@ export class TopicsConsumer<T> extends BaseConsumer<T> implements MultiTopicsCon
 
   protected get openProblem(): string | undefined {
     const error = this.#attachError;
-    if (isOperatorFault(error) && (this.#isRetryTopicLost || this.#missesTopics)) return describeRefusal(error);
+    const hasNoTopic = this.#set.isEmpty && this.#missesTopics;
+    if (isOperatorFault(error) && (this.#isRetryTopicLost || hasNoTopic)) return describeRefusal(error);
+    for (const { problem, topic } of this.#set.all) {
+      if (problem !== undefined && !(this.#options.readsFamily && isDiscovered(this.#options, topic))) return problem;
+    }
+    return undefined;
+  }
+
+  /** See `Closable.partialProblem`. Not part of the public API. */
+  get partialProblem(): string | undefined {
     for (const { error } of this.attachments.failures.values())
       if (isOperatorFault(error)) return describeRefusal(error);
     for (const { problem } of this.#set.all) if (problem !== undefined) return problem;
-    return undefined;
+    return takerOf(this.#options.messageListener)?.partialProblem;
   }
 
   /** See {@link PartitionConsumer.refusal}. Not part of the public API. */
