@@ -115,6 +115,18 @@ for (const [name, start] of Object.entries(familyInstances)) {
       });
     }
 
+    behaviour("gets past bad jobs that fill their tenant's room while the circuit breaker is open", async (context) => {
+      const handled = new Deferred<void>();
+      await sendJobs(context, "a", 100);
+      const settings = {
+        circuitBreaker: { minDelayMs: 10, maxDelayMs: 20, maxBlockedMs: 20 },
+        retry: { mode: "nack", minDelayMs: 10, maxAttempts: 1 },
+        consumer: { receiverQueueSizeBytes: 8000 },
+      } as const;
+      await start(context, settings, ({ id }) => (id < 99 ? fail() : handled.resolve()));
+      await handled.promise;
+    });
+
     behaviour("pauses only the tenant that meets a rate limit, and uses no attempt", async (context) => {
       const calls: Record<string, number> = { limited: 0, quiet: 0 };
       await sendJobs(context, "limited", 40);

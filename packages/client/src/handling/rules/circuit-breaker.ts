@@ -118,7 +118,9 @@ export class CircuitBreaker implements Rule {
   get #isBlocked(): boolean {
     const { limits, ready, lanes } = this.#context.workload;
     const { ordering, retry, subscriptionType } = this.#context.plan.options;
-    const isFull = ordering === "topic" || limits.areReached();
+    // One tenant of a family gets only half of the limits.
+    const isTenantFull = this.#context.plan.isFamily === true && limits.usedShare >= 0.5;
+    const isFull = ordering === "topic" || limits.areReached() || isTenantFull;
     // Only `inline` retries block a lane. In the other retry modes, a failed probe goes to the end of its lane.
     const blocksLanes = retry.mode === "inline" && lanes.queued > 0;
     // While a key group moves to another instance, the broker holds back its untried messages. No client can see that.
