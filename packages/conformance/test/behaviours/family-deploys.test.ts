@@ -67,9 +67,12 @@ onEachBroker("two processes of a family", (behaviour) => {
         topic: family.named(`${context.topic}=dead=-s-DLQ`),
         subscription: "s",
         subscriptionInitialPosition: "Earliest",
-        messageListener: ({ value }) => void dead.push(`${value.tenant}/${value.id}`),
+        messageListener: ({ value }) => void dead.push(`${value?.tenant}/${value?.id}`),
       });
-      const missing = (): string[] => [...new Set(sent).difference(new Set([...finished, ...dead]))];
+      const missing = (): string[] => {
+        const ended = new Set([...finished, ...dead]);
+        return sent.filter((job) => !ended.has(job));
+      };
       await expect.poll(missing, { timeout: 90_000 }).toEqual([]);
       for (const { name } of tenants.map((tenant) => family.for(tenant))) {
         for (const topic of [name, `${name}-s-RETRY`])
