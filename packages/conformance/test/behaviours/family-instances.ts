@@ -23,6 +23,8 @@ export interface Instance {
   close(): Promise<void>;
   /** The text of each warning and error. */
   readonly logged: string[];
+  /** The text of each line that the client logs as info. */
+  readonly notes: string[];
   /** Counts refusals. */
   isHealthy(): Promise<boolean>;
   isReady(): Promise<boolean>;
@@ -33,11 +35,16 @@ export function familyOf({ topic: name }: Pick<Context, "topic">): TopicFamily<J
 }
 
 function connect(context: Context) {
-  const logged: string[] = [];
+  const [logged, notes]: [string[], string[]] = [[], []];
+  const info = (text: string): void => void notes.push(text);
   const log = (text: string): void => void logged.push(text);
-  const client = context.connect({ logger: { debug() {}, info() {}, warn: log, error: log } });
+  const client = context.connect({ logger: { debug() {}, info, warn: log, error: log } });
   const isHealthy = async () => (await client.checkHealth({ countRefusals: true })).isHealthy;
-  return { client, log, probes: { logged, isHealthy, isReady: async () => (await client.checkReadiness()).isReady } };
+  return {
+    client,
+    log,
+    probes: { logged, notes, isHealthy, isReady: async () => (await client.checkReadiness()).isReady },
+  };
 }
 
 export const familyInstances = {

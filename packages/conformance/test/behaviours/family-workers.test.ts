@@ -220,11 +220,14 @@ for (const [name, start] of Object.entries(familyInstances)) {
         handled.push(`${tenant}${id}`);
       };
       // The workers are deployed first, so the backlog arises while they run.
-      await start(context, { ordering: "topic" }, handler);
-      await start(context, { ordering: "topic" }, handler);
+      const instances = await Promise.all([1, 2].map(() => start(context, { ordering: "topic" }, handler)));
       await sendJobs(context, "a", [0, 1], plainOf(context));
       await expect.poll(() => hasStarted, SOON).toBe(true);
       for (const tenant of tenants) await sendJobs(context, tenant, [2]);
+      for (const { notes } of instances)
+        await expect.poll(() => notes.join(), SOON).toContain("wait for the ordered backlog");
+      const { subscriptions } = await context.admin.topics.getStats(familyOf(context).for("a").name);
+      expect(subscriptions["s"]?.consumers).toEqual([]);
       expect(handled).toEqual([]);
       release.resolve();
       await expect.poll(() => handled.length, SOON).toBe(8);
