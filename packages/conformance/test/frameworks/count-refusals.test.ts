@@ -1,11 +1,12 @@
-import { Module } from "@nestjs/common";
+import { Controller, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { DeadLetterError, PulsarClient } from "@pulsewire/client";
 import { createCaller } from "@pulsewire/client/requests";
 import { createPulsar } from "@pulsewire/express";
-import { PulsarHealthIndicator, PulsarModule } from "@pulsewire/nestjs";
+import { PulsarEvent, PulsarHealthIndicator, PulsarModule } from "@pulsewire/nestjs";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { familyOf } from "../behaviours/family-instances.ts";
 
 const pulsar = useEmbeddedBroker({ beforeAll, afterAll });
 const logger = { debug() {}, info() {}, warn() {}, error() {} };
@@ -54,4 +55,32 @@ it.each<[string, (service: Service) => unknown, object?]>([
   await expect.poll(() => counted(true), { timeout: 20_000, interval: 10 }).toEqual([true, true]);
   expect(await counted()).toEqual([false, false]);
   expect(await counted(false)).toEqual([false, false]);
+});
+
+it("counts a tenant's refused dead letter in a Nest handler's health, but not in its readiness", async () => {
+  const family = familyOf({ topic: pulsar.topic() });
+  const refused = { topic: `${family.for("a").name}-s-DLQ`, times: Number.POSITIVE_INFINITY };
+  pulsar.faults.incoming("PRODUCER", refused).refuse("AuthorizationError");
+  const client = new PulsarClient({ serviceUrl: pulsar.serviceUrl, logger });
+  onTestFinished(() => client.close());
+  @Controller()
+  class Jobs {
+    @PulsarEvent(family)
+    run(): void {
+      throw new DeadLetterError("a bad job");
+    }
+  }
+  @Module({ imports: [PulsarModule.forRoot({ client, server: { subscription: "s" } })], controllers: [Jobs] })
+  class AppModule {}
+  const app = await NestFactory.create(AppModule, { logger: false });
+  onTestFinished(() => app.close());
+  app.connectMicroservice(PulsarModule.microservice());
+  await app.startAllMicroservices();
+  await app.init();
+  await (await client.createProducer({ topic: family })).send({ value: { tenant: "a", id: 0 } });
+
+  const health = app.get(PulsarHealthIndicator);
+  const counted = async () => JSON.stringify(await health.isHealthy("pulsar", { countRefusals: true }));
+  await expect.poll(counted, { timeout: 20_000 }).toContain("CANNOT_CONSUME");
+  await expect.poll(() => health.isReady(), { timeout: 20_000 }).toMatchObject({ pulsar: { status: "up" } });
 });
