@@ -51,7 +51,7 @@ export async function measureTenants(server: Server, tenants: number): Promise<T
     await send(Math.min(100, tenants - from), (index) => ({ tenant: `tenant-${from + index}`, sleepMs: 0 }));
   }
   const instances = await Promise.all([trial.loadInstance(), trial.loadInstance()]);
-  const startMs = await timed(() => Promise.all(instances.map(({ start }) => start())).then(untilHandled));
+  const startMs = await timed(() => Promise.all(instances.map((instance) => instance.start())).then(untilHandled));
   const idleCpuMs = await measureIdleMinute(instances);
 
   const importsAt = performance.now();
@@ -75,16 +75,18 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
 }
 
 async function heapOf(instances: readonly Instance[]): Promise<number> {
-  return Math.max(...(await Promise.all(instances.map(({ measure }) => measure()))).map(({ heapBytes }) => heapBytes));
+  return Math.max(
+    ...(await Promise.all(instances.map((instance) => instance.measure()))).map(({ heapBytes }) => heapBytes),
+  );
 }
 
 async function measureIdleMinute(instances: readonly Instance[]): Promise<number> {
   // One instance may have handled every job before the other has subscribed to all topics.
   await sleep(10_000);
-  const spent = instances.map(async ({ measure }) => {
-    const before = await measure();
+  const spent = instances.map(async (instance) => {
+    const before = await instance.measure();
     await sleep(60_000);
-    return (await measure()).cpuMs - before.cpuMs;
+    return (await instance.measure()).cpuMs - before.cpuMs;
   });
   return Math.max(...(await Promise.all(spent)));
 }

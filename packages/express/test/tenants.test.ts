@@ -97,7 +97,7 @@ it("keeps the producers of all busy tenants beside maxTopics, and closes those o
   const send = async (tenant: string) => (await post(`${url}?as=${tenant}`, { tenant })).status;
   for (const _ of [1, 2]) {
     expect((await post(`${url}/other`, {})).status).toBe(202);
-    expect(await Promise.all([..."0123456789ab"].map(send))).toEqual(Array(12).fill(202));
+    expect(await Promise.all("0123456789ab".split("").map(send))).toEqual(Array(12).fill(202));
   }
   expect(create).toHaveBeenCalledTimes(13);
   const now = performance.now.bind(performance);

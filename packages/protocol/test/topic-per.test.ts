@@ -76,7 +76,15 @@ describe("the name of a tenant's topic", () => {
   });
 
   it("gives each of 5,000 seeded ids an ordinary topic, from which the id can be read", () => {
-    const pieces = [..."aA0-_.:=/%2F é😀\n*", "partition", "-partition-", "-DLQ", "-convert-RETRY", ":2D", "://"];
+    const pieces = [
+      ...Array.from("aA0-_.:=/%2F é😀\n*"),
+      "partition",
+      "-partition-",
+      "-DLQ",
+      "-convert-RETRY",
+      ":2D",
+      "://",
+    ];
     let seed = 145;
     const below = (limit: number): number => {
       seed = (seed * 48_271) % 2_147_483_647;

@@ -1,5 +1,11 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { deadLetterTopicOf, isNonPersistent, parentTopicOf, retryTopicOf } from "@pulsewire/protocol/internal";
+import {
+  deadLetterTopicOf,
+  isNonPersistent,
+  parentTopicOf,
+  parseMemberName,
+  retryTopicOf,
+} from "@pulsewire/protocol/internal";
 import { retriedRefusalOf } from "../client-internals.ts";
 import { DEAD_LETTER_PROPERTIES } from "../consumer/dead-letter/dead-letter-message.ts";
 import { readDelay } from "../consumer/dead-letter/reconsume-later.ts";
@@ -132,8 +138,9 @@ export class Settlement {
   /** Passes a job's planned retry to the broker. Never rejects. */
   publishRetry(job: Job, delayMs: number): Promise<void> | void {
     if (job.retry?.via === "nack") return this.#requestRedelivery(job, delayMs);
-    const { reports } = this.#services;
-    return this.#copy(job, delayMs).catch((error: unknown) => reports.onSettleFailed(job.received.topic, error));
+    return this.#copy(job, delayMs).catch((error: unknown) => {
+      if (!mayBeErased(job)) this.#services.reports.onSettleFailed(job.received.topic, error);
+    });
   }
 
   /** Moves a job to the retry topic, at no cost in attempts. If that fails, it leaves the job unsettled. */
@@ -162,7 +169,7 @@ export class Settlement {
     } catch (error) {
       job.isSettled = false;
       statistics.held += 1;
-      reports.onDeadLetterFailed(received, error);
+      if (!mayBeErased(job)) reports.onDeadLetterFailed(received, error);
       return false;
     }
     this.history.onCopied(job);
@@ -309,6 +316,11 @@ export class Settlement {
 /** Whether a pattern or family has let go of the topic, so that nothing is left to redeliver. */
 function isDeleted({ topic, consumer: { topics } }: HeldPartition): boolean {
   return !topics.has(topic) && !topics.has(parentTopicOf(topic));
+}
+
+/** An erase disconnects a tenant's consumer, and then fails its copies. After any other disconnect, the job runs again. */
+function mayBeErased({ entry }: Job): boolean {
+  return entry.isLost && parseMemberName(entry.partition.topic) !== undefined;
 }
 
 /** Returns the delay that a handler has asked for, unless it is negative or not finite. */

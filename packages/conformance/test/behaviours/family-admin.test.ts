@@ -35,13 +35,13 @@ onEachBroker("erasing a tenant", (behaviour) => {
     const jobs = familyIn(context);
     const [acme, odd] = [jobs.for("acme"), jobs.for("a/b:c.d%41")];
     const others = ["acme2", "Acme", "acme-convert-DLQ", "a/b", "a/b:c.dA"].map((id) => jobs.for(id).name);
-    const kept = [jobs.name, `${jobs}-convert-DLQ`, `${jobs}2=acme=`, `${acme}-archive`, ...others];
+    const kept = [jobs.name, `${jobs.name}-convert-DLQ`, `${jobs.name}2=acme=`, `${acme.name}-archive`, ...others];
     const erased = [
       { topic: acme.name, partitions: 2 },
-      { topic: `${acme}-convert-RETRY`, partitions: 2 },
-      { topic: `${acme}-partition-1-audit-DLQ` },
+      { topic: `${acme.name}-convert-RETRY`, partitions: 2 },
+      { topic: `${acme.name}-partition-1-audit-DLQ` },
       { topic: odd.name },
-      { topic: `${odd}-convert-DLQ` },
+      { topic: `${odd.name}-convert-DLQ` },
     ];
     await admin.declareTopics(kept.map((topic) => ({ topic })));
     const before = await topicsIn(context);
@@ -62,7 +62,7 @@ onEachBroker("erasing a tenant", (behaviour) => {
     const jobs = familyIn(context);
     const member = jobs.for("acme");
     const plain = defineTopic({ name: member.name, schema: Schema.string });
-    for (const given of [jobs, member.name, member.named(`${member}-convert-DLQ`), plain, undefined]) {
+    for (const given of [jobs, member.name, member.named(`${member.name}-convert-DLQ`), plain, undefined]) {
       await expect(context.admin.topics.erase(given as never)).rejects.toThrow(/one tenant's topic, from for\(id\)/);
     }
   });
@@ -127,10 +127,10 @@ onEachBroker("planning a family", (behaviour) => {
     expect(changes.sort()).toEqual(
       [
         ...["", "-convert-RETRY", "-convert-DLQ"].flatMap((suffix) => [
-          `topic ${jobs}${suffix}`,
-          `subscription convert on ${jobs}${suffix}`,
+          `topic ${jobs.name}${suffix}`,
+          `subscription convert on ${jobs.name}${suffix}`,
         ]),
-        `schema JSON on ${jobs}`,
+        `schema JSON on ${jobs.name}`,
         ...Object.keys(cluster).map((role) => `grant ${role}: produce, consume on ${namespace}`),
       ].sort(),
     );
@@ -203,7 +203,7 @@ onEachBroker("commands on a family", (behaviour) => {
       ];
       await eventually(async () => {
         const rows = jsonLines((await runCli(context, ["status", namespace])).stdout);
-        expect(rows).toMatchObject([{ topic: `${jobs}={id}=`, backlog: 1, deadLetters: 1, tenants }]);
+        expect(rows).toMatchObject([{ topic: `${jobs.name}={id}=`, backlog: 1, deadLetters: 1, tenants }]);
       });
 
       isBroken = false;

@@ -21,7 +21,7 @@ onEachBroker("telemetry of a family", (behaviour) => {
     instrumentation.setMeterProvider(new MeterProvider({ readers: [reader] }));
     const topicPer = { of: (tenant: string) => tenant, subscription: "s" };
     const jobs = defineTopic({ name: context.topic, schema: Schema.string, topicPer });
-    const members = `${jobs}={id}=`;
+    const members = `${jobs.name}={id}=`;
     const client = context.connect();
     const prometheus = new PrometheusMetrics(client);
     const worker = await client.createWorker({ topic: jobs, handler: () => Promise.reject(new DeadLetterError("no")) });
@@ -33,7 +33,7 @@ onEachBroker("telemetry of a family", (behaviour) => {
     await own.send({ value: "tenant-a" });
     const expectTotals = (): void => {
       const text = prometheus.text();
-      expect(text).toContain(`pulsar_client_producer_messages_sent_total{topic="${jobs}"} 3`);
+      expect(text).toContain(`pulsar_client_producer_messages_sent_total{topic="${jobs.name}"} 3`);
       expect(text).toContain(`pulsar_client_producer_messages_sent_total{topic="${members}"} 1`);
       expect(text).toContain(`pulsar_client_consumer_acks_total{topic="${members}",subscription="s"} 4`);
       expect(text).not.toContain("tenant-");

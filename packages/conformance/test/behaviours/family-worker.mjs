@@ -8,7 +8,7 @@ import { z } from "zod";
 const [serviceUrl, name] = process.argv.slice(2);
 const validator = z.object({ tenant: z.string(), id: z.int() });
 const client = new PulsarClient({ serviceUrl, logger: { debug() {}, info() {}, warn() {}, error() {} } });
-process.on("SIGTERM", () => client.close());
+process.on("SIGTERM", () => void client.close());
 
 await client.createWorker({
   topic: defineTopic({ name, validator, topicPer: { of: (job) => job.tenant, subscription: "s" } }),

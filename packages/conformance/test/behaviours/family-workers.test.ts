@@ -329,6 +329,32 @@ onEachBroker("a worker of a pattern", (behaviour) => {
 });
 
 onEachBroker("a worker of a family", (behaviour) => {
+  for (const suffix of ["RETRY", "DLQ"]) {
+    behaviour(`reports no error if an erase interrupts a copy to the ${suffix} topic`, async (context) => {
+      const proxy = await context.startProxy();
+      const sending = new Deferred<void>();
+      proxy.onFrame(({ command }) => {
+        if (command.type !== "SEND") return pass;
+        sending.resolve();
+        return { kind: "drop" };
+      });
+      const logged: string[] = [];
+      const log = (text: string): void => void logged.push(text);
+      const logger = { debug() {}, info() {}, warn: log, error: log };
+      const client = context.connect({ serviceUrl: proxy.serviceUrl, logger });
+      const handler = (): never => {
+        throw suffix === "DLQ" ? new DeadLetterError("invalid") : new Error("down");
+      };
+      await client.createWorker({ topic: familyOf(context), retry: { minDelayMs: 1 }, handler });
+      await sendJobs(context, "a", 1);
+      await sending.promise;
+      await context.admin.topics.erase(familyOf(context).for("a"));
+      await client.close();
+      expect(logged.join()).not.toContain("could not");
+      expect(await localNames(context)).toEqual(["jobs", "jobs-s-RETRY"]);
+    });
+  }
+
   behaviour("hears of a new tenant at once, even if the names are too long for a pattern", async (context) => {
     const long = { topic: `${context.topic}-${"long".repeat(15)}` };
     const proxy = await context.startProxy();

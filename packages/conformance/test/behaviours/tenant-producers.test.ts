@@ -84,7 +84,7 @@ async function watchedClient(context: Context, settings: ClientSettings = {}) {
   const client = new PulsarClient({ serviceUrl: proxy.serviceUrl, logger, ...settings }, { clock });
   context.onEnd(() => client.close({ drain: false }));
   const passMinute = (): void => {
-    for (const [timer, run] of [...idleChecks]) {
+    for (const [timer, run] of Array.from(idleChecks)) {
       clock.clearTimeout(timer);
       run();
     }
@@ -165,7 +165,9 @@ onEachBroker("a family's producer", (behaviour) => {
     ] as const;
     for (const options of refused) {
       for (const topic of [jobs, jobs.for("a")]) {
-        await expect(client.createProducer({ topic, ...options })).rejects.toThrow(`${Object.keys(options)} must be`);
+        await expect(client.createProducer({ topic, ...options })).rejects.toThrow(
+          `${Object.keys(options).join()} must be`,
+        );
       }
     }
     await expect(client.createProducer({ topic: jobs, name: "p" })).rejects.toThrow("name a producer of for(id)");
@@ -463,7 +465,7 @@ onEachBroker("an erased tenant", (behaviour) => {
     expect(await topicsOf(context)).toEqual(["-partition-0", "-partition-1"]);
     expect(await admin.topics.getPartitionedTopicList(namespace)).not.toContain(jobs.for("a").name);
     expect(await partitionsOf()).toEqual(connected);
-    expect(numbersOf(await take(context, jobs.for("a"), 8)).sort()).toEqual(range(8));
+    expect(numbersOf(await take(context, jobs.for("a"), 8)).sort((a, b) => a - b)).toEqual(range(8));
   });
 
   behaviour("gets its dead letter topic back only with the next dead letter", async (context) => {

@@ -34,7 +34,7 @@ it("waits for every tenant of a family, and has no metrics for each", async () =
   for (const tenant of ["fine", "offline", "invalid"]) await pulsar.emit(jobs, { tenant });
   await pulsar.waitUntilHandled(jobs);
   const deadLetters = await pulsar.deadLetters(jobs, "convert");
-  expect(deadLetters.map(({ text }) => JSON.parse(text).tenant).sort()).toEqual(["invalid", "offline"]);
+  expect(deadLetters.map(({ text }) => String(JSON.parse(text).tenant)).sort()).toEqual(["invalid", "offline"]);
   expect(JSON.stringify(server.metrics())).not.toContain("offline");
 });
 

@@ -60,7 +60,7 @@ export function isFamily(value: unknown): value is TopicFamily {
 
 /** Returns the definition of the topic with the family's own name, which has the backlog from before `topicPer`. */
 export function plainTopicOf<Value, Input>(family: TopicFamily<Value, Input>): TopicDefinition<Value, Input> {
-  const { for: _, ...plain } = family;
+  const plain = { ...family, for: undefined };
   return plain;
 }
 

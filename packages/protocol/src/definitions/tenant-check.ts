@@ -21,7 +21,7 @@ export function memberSubscriptionOf(parts: DefinitionParts | undefined, topicNa
 export function escapeTenantId(id: unknown): string {
   // The text of anything else, such as undefined, would put several tenants in one topic.
   const isId = typeof id === "string" ? !/\p{Cs}/u.test(id) : typeof id === "bigint" || Number.isSafeInteger(id);
-  return isId ? escapeMemberId(`${id}`) : "";
+  return isId ? escapeMemberId(String(id)) : "";
 }
 
 /**
