@@ -355,6 +355,28 @@ onEachBroker("a worker of a family", (behaviour) => {
     });
   }
 
+  behaviour("runs a tenant's due retries after another tenant is erased during a pause", async (context) => {
+    const calls: string[] = [];
+    await sendJobs(context, "erased", 2);
+    const worker = await context.connect({ logger: { debug() {}, info() {}, warn() {}, error() {} } }).createWorker({
+      topic: familyOf(context),
+      concurrency: 1,
+      retry: { mode: "nack", minDelayMs: 1000, maxDelayMs: 1000 },
+      handler: ({ tenant }, { attempt }) => calls.push(`${tenant} ${attempt}`) && attempt === 1 && fail(),
+    });
+    await expect.poll(() => calls, SOON).toContain("erased 1");
+    // Despite the jitter, the first retry that is due must be the erased tenant's.
+    await sleep(300);
+    await sendJobs(context, "b", 2);
+    await expect.poll(() => calls, SOON).toContain("b 1");
+    worker.pause();
+    // No event shows that the retries are due.
+    await sleep(1200);
+    await context.admin.topics.erase(familyOf(context).for("erased"));
+    worker.resume();
+    await expect.poll(() => calls, SOON).toContain("b 2");
+  });
+
   behaviour("hears of a new tenant at once, even if the names are too long for a pattern", async (context) => {
     const long = { topic: `${context.topic}-${"long".repeat(15)}` };
     const proxy = await context.startProxy();
