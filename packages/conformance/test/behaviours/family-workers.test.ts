@@ -92,6 +92,25 @@ for (const [name, start] of Object.entries(familyInstances)) {
       expect(failed).toBeLessThan(400);
     });
 
+    behaviour("continues past a tenant's own retry while another tenant runs large jobs", async (context) => {
+      const calls: number[] = [];
+      let running = 0;
+      const finish = new Deferred<void>();
+      const large = "large".repeat(20);
+      await sendJobs(context, large, 6);
+      const settings = {
+        retry: { minDelayMs: 600_000, mode: "inline" },
+        consumer: { receiverQueueSizeBytes: 1800 },
+      } as const;
+      await start(context, settings, ({ tenant, id }) =>
+        tenant === large ? ++running && finish.promise : calls.push(id) && id === 0 && fail(),
+      );
+      await expect.poll(() => running, SOON).toBe(6);
+      await sendJobs(context, "quiet", 3);
+      await expect.poll(() => calls, SOON).toEqual([0, 1, 2]);
+      finish.resolve();
+    });
+
     for (const [limit, settings] of [
       ["slot", { concurrency: 1 }],
       ["rate limit", { maxMessagesPerSecond: 100 }],

@@ -39,8 +39,12 @@ export class HeldLimits {
 
   /** The part of the fuller limit that the jobs use, counting those of paused topics. */
   get usedShare(): number {
+    return this.usedShareWithout(0);
+  }
+
+  usedShareWithout(ignoredBytes: number): number {
     const { count, bytes } = this.#workload.held;
-    return Math.max((count - this.#active) / this.#maxWaiting, bytes / this.#maxBytes);
+    return Math.max((count - this.#active) / this.#maxWaiting, (bytes - ignoredBytes) / this.#maxBytes);
   }
 
   /** Whether the jobs have reached the limit on their number or their bytes. */

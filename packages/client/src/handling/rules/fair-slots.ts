@@ -30,6 +30,8 @@ export class FairSlots implements Rule {
   readonly #kept: Map<Tenant, Job[]> = new Map();
   /** Kept jobs take turns with the receiver queues, because no message is taken while a job is ready. */
   #isTurnOfQueues = false;
+  /** Running jobs use no room, or one tenant's large jobs would stop every tenant that has a retry waiting. */
+  #runningBytes = 0;
 
   constructor(context: RuleContext) {
     this.#context = context;
@@ -91,11 +93,13 @@ export class FairSlots implements Rule {
 
   onCallStarted({ jobs }: Call): void {
     this.#tenantOf(jobs[0]).running += 1;
+    this.#runningBytes += bytesOf(jobs[0]);
     if (this.#kept.size > 0) queueMicrotask(this.#context.commands.advance);
   }
 
   onCallEnded({ jobs }: Call): void {
     this.#tenantOf(jobs[0]).running -= 1;
+    this.#runningBytes -= bytesOf(jobs[0]);
   }
 
   onReleased(job: Job): void {
@@ -109,7 +113,7 @@ export class FairSlots implements Rule {
   #hasRoom(tenant: Tenant): boolean {
     if (tenant.held <= tenant.running) return true;
     const { held, limits } = this.#context.workload;
-    const { usedShare } = limits;
+    const usedShare = limits.usedShareWithout(this.#runningBytes);
     return (usedShare * tenant.held) / held.count < 2 * (WAITING_SHARE - usedShare);
   }
 
@@ -143,4 +147,9 @@ export class FairSlots implements Rule {
     }
     return origin;
   }
+}
+
+/** Returns the job's even share of its batch. */
+function bytesOf({ entry }: Job): number {
+  return Math.floor(entry.bytes / Math.max(1, entry.batchSize));
 }
