@@ -1,6 +1,7 @@
 // @module-tag long-on-pulsar
 import { setTimeout as sleep } from "node:timers/promises";
 import { DeadLetterError, RateLimitedError, Schema } from "@pulsewire/client";
+import { encodeCommand } from "@pulsewire/protocol";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { expect } from "vitest";
@@ -394,6 +395,23 @@ onEachBroker("a worker of a family", (behaviour) => {
     await context.admin.topics.erase(familyOf(context).for("erased"));
     worker.resume();
     await expect.poll(() => calls, SOON).toContain("b 2");
+  });
+
+  behaviour("finds a new tenant by polling if the broker's topic watch is disabled", async (context) => {
+    const proxy = await context.startProxy();
+    const types = new Set<string>();
+    proxy.onFrame(({ command }) => {
+      types.add(command.type);
+      if (command.type !== "CONNECTED") return pass;
+      const featureFlags = { ...command.body.featureFlags, supportsTopicWatchers: false };
+      return { kind: "replace", bytes: [encodeCommand("CONNECTED", { ...command.body, featureFlags })] };
+    });
+    const handled = new Deferred<void>();
+    const client = context.connect({ serviceUrl: proxy.serviceUrl });
+    await client.createWorker({ topic: familyOf(context), handler: () => handled.resolve() });
+    await sendJobs(context, "a", 1);
+    await handled.promise;
+    expect(types).not.toContain("WATCH_TOPIC_LIST");
   });
 
   behaviour("hears of a new tenant at once, even if the names are too long for a pattern", async (context) => {
