@@ -82,7 +82,10 @@ it("sends nothing if the signal is already aborted, in every method", async () =
     ["s", "STREAM"],
   ];
   const definition = defineTopic({ name: "t", schema: Schema.string });
-  const combinations = ["t", "t/ns", definition].flatMap((first) => others.map((more) => [first, ...more]));
+  const member = defineTopic({ name: "t", schema: Schema.string, topicPer: { of: String, subscription: "s" } }).for(
+    "a",
+  );
+  const combinations = ["t", "t/ns", definition, member].flatMap((first) => others.map((more) => [first, ...more]));
   for (const { name, method } of methods) {
     // The methods from the policy table have no length. Its setters share their code, so one stands for all.
     const isSetter = name.startsWith("set");

@@ -35,6 +35,7 @@ it("has an example for each main entry point", () => {
     "protocol: defineRequest",
     "protocol: defineTopic", // with a schema
     "protocol: defineTopic", // with a validator
+    "protocol: defineTopic", // with topicPer
     "websocket: PulsarWebSocketClient", // in Node
     "websocket: PulsarWebSocketClient", // in a browser
     "websocket: followEvents",

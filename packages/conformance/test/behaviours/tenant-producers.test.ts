@@ -465,7 +465,11 @@ onEachBroker("an erased tenant", (behaviour) => {
     expect(await topicsOf(context)).toEqual(["-partition-0", "-partition-1"]);
     expect(await admin.topics.getPartitionedTopicList(namespace)).not.toContain(jobs.for("a").name);
     expect(await partitionsOf()).toEqual(connected);
-    expect(numbersOf(await take(context, jobs.for("a"), 8)).map(Number).sort((a, b) => a - b)).toEqual(range(8));
+    expect(
+      numbersOf(await take(context, jobs.for("a"), 8))
+        .map(Number)
+        .sort((a, b) => a - b),
+    ).toEqual(range(8));
   });
 
   behaviour("gets its dead letter topic back only with the next dead letter", async (context) => {
