@@ -8,12 +8,17 @@ import { expect } from "vitest";
 import { z } from "zod";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import { backlogOf } from "../../src/suite/backlog.ts";
-import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+import type { BehaviourBroker } from "../../src/suite/behaviour-context.ts";
+import { type DeclareBehaviour, onEachBroker } from "../../src/suite/on-each-broker.ts";
 import { type Context, familyInstances, familyOf, Job, sendJobs } from "./family-instances.ts";
 import { SOON } from "./worker-instances.ts";
 
 function fail(): never {
   throw new Error("the endpoint is down");
+}
+
+function long<B extends BehaviourBroker>(behaviour: DeclareBehaviour<B>): DeclareBehaviour<B> {
+  return (title, body) => behaviour(title, body, undefined, ["long"]);
 }
 
 const plainOf = ({ topic: name }: Context) => defineTopic({ name, validator: Job });
@@ -63,7 +68,7 @@ for (const [name, start] of Object.entries(familyInstances)) {
       // The broker cannot count the attempts of a batch's messages, so they wait in process.
       ["nack", 5100],
     ] as const) {
-      behaviour(`leaves room to other tenants while one tenant's retries wait (${mode})`, async (context) => {
+      long(behaviour)(`leaves room to other tenants while one tenant's retries wait (${mode})`, async (context) => {
         let failed = 0;
         const failedBefore = new Deferred<number>();
         await sendJobs(context, "dead", mode === "inline" ? 100 : 10_400);
@@ -76,24 +81,27 @@ for (const [name, start] of Object.entries(familyInstances)) {
       });
     }
 
-    behaviour("continues past a tenant's own retry while another tenant's retries fill their room", async (context) => {
-      let failed = 0;
-      const calls: number[] = [];
-      await sendJobs(context, "dead", 400);
-      const settings = {
-        retry: { mode: "nack", minDelayMs: 600_000 },
-        consumer: { receiverQueueSizeBytes: 8000 },
-      } as const;
-      await start(context, settings, ({ tenant, id }) =>
-        tenant === "dead" ? ++failed && fail() : calls.push(id) && id === 0 && fail(),
-      );
-      await expect.poll(() => failed, SOON).toBeGreaterThan(40);
-      await sendJobs(context, "quiet", 5);
-      await expect.poll(() => calls, SOON).toEqual([0, 1, 2, 3, 4]);
-      expect(failed).toBeLessThan(400);
-    });
+    long(behaviour)(
+      "continues past a tenant's own retry while another tenant's retries fill their room",
+      async (context) => {
+        let failed = 0;
+        const calls: number[] = [];
+        await sendJobs(context, "dead", 400);
+        const settings = {
+          retry: { mode: "nack", minDelayMs: 600_000 },
+          consumer: { receiverQueueSizeBytes: 8000 },
+        } as const;
+        await start(context, settings, ({ tenant, id }) =>
+          tenant === "dead" ? ++failed && fail() : calls.push(id) && id === 0 && fail(),
+        );
+        await expect.poll(() => failed, SOON).toBeGreaterThan(40);
+        await sendJobs(context, "quiet", 5);
+        await expect.poll(() => calls, SOON).toEqual([0, 1, 2, 3, 4]);
+        expect(failed).toBeLessThan(400);
+      },
+    );
 
-    behaviour("continues past a tenant's own retry while another tenant runs large jobs", async (context) => {
+    long(behaviour)("continues past a tenant's own retry while another tenant runs large jobs", async (context) => {
       const calls: number[] = [];
       let running = 0;
       const finish = new Deferred<void>();
@@ -116,36 +124,42 @@ for (const [name, start] of Object.entries(familyInstances)) {
       ["slot", { concurrency: 1 }],
       ["rate limit", { maxMessagesPerSecond: 100 }],
     ] as const) {
-      behaviour(`takes turns between one tenant's due retries and others' jobs at the ${limit}`, async (context) => {
-        let [retried, handled] = [0, 0];
-        const retry = { mode: "nack", minDelayMs: 100, maxDelayMs: 100, maxAttempts: 10_000 } as const;
-        await sendJobs(context, "dead", 64);
-        await start(context, { ...settings, retry }, async ({ tenant }, { attempt }) => {
-          await sleep(10);
-          if (tenant === "busy") return handled++;
-          retried += Number(attempt > 1);
-          return fail();
-        });
-        await expect.poll(() => retried, SOON).toBeGreaterThan(20);
-        await sendJobs(context, "busy", 500);
-        await expect.poll(() => handled, SOON).toBeGreaterThan(0);
-        const before = retried;
-        await expect.poll(() => retried, SOON).toBeGreaterThan(before + 5);
-        expect(handled).toBeLessThan(500);
-      });
+      long(behaviour)(
+        `takes turns between one tenant's due retries and others' jobs at the ${limit}`,
+        async (context) => {
+          let [retried, handled] = [0, 0];
+          const retry = { mode: "nack", minDelayMs: 100, maxDelayMs: 100, maxAttempts: 10_000 } as const;
+          await sendJobs(context, "dead", 64);
+          await start(context, { ...settings, retry }, async ({ tenant }, { attempt }) => {
+            await sleep(10);
+            if (tenant === "busy") return handled++;
+            retried += Number(attempt > 1);
+            return fail();
+          });
+          await expect.poll(() => retried, SOON).toBeGreaterThan(20);
+          await sendJobs(context, "busy", 500);
+          await expect.poll(() => handled, SOON).toBeGreaterThan(0);
+          const before = retried;
+          await expect.poll(() => retried, SOON).toBeGreaterThan(before + 5);
+          expect(handled).toBeLessThan(500);
+        },
+      );
     }
 
-    behaviour("gets past bad jobs that fill their tenant's room while the circuit breaker is open", async (context) => {
-      const handled = new Deferred<void>();
-      await sendJobs(context, "a", 100);
-      const settings = {
-        circuitBreaker: { minDelayMs: 10, maxDelayMs: 20, maxBlockedMs: 20 },
-        retry: { mode: "nack", minDelayMs: 10, maxAttempts: 1 },
-        consumer: { receiverQueueSizeBytes: 8000 },
-      } as const;
-      await start(context, settings, ({ id }) => (id < 99 ? fail() : handled.resolve()));
-      await handled.promise;
-    });
+    long(behaviour)(
+      "gets past bad jobs that fill their tenant's room while the circuit breaker is open",
+      async (context) => {
+        const handled = new Deferred<void>();
+        await sendJobs(context, "a", 100);
+        const settings = {
+          circuitBreaker: { minDelayMs: 10, maxDelayMs: 20, maxBlockedMs: 20 },
+          retry: { mode: "nack", minDelayMs: 10, maxAttempts: 1 },
+          consumer: { receiverQueueSizeBytes: 8000 },
+        } as const;
+        await start(context, settings, ({ id }) => (id < 99 ? fail() : handled.resolve()));
+        await handled.promise;
+      },
+    );
 
     behaviour("pauses only the tenant that meets a rate limit, and uses no attempt", async (context) => {
       const calls: Record<string, number> = { limited: 0, quiet: 0 };
@@ -208,7 +222,7 @@ for (const [name, start] of Object.entries(familyInstances)) {
       ]);
     });
 
-    behaviour("finishes a tenant's retries after a deploy that changes the retry mode", async (context) => {
+    long(behaviour)("finishes a tenant's retries after a deploy that changes the retry mode", async (context) => {
       const first = await start(context, { retry: { minDelayMs: 1100 } }, fail);
       await sendJobs(context, "a", 1);
       await expect.poll(() => backlogOf(context, `${context.topic}=a=-s-RETRY`, "s").catch(() => 0), SOON).toBe(1);
@@ -229,7 +243,7 @@ for (const [name, start] of Object.entries(familyInstances)) {
       await expect.poll(() => calls, SOON).toEqual({ dead: [0], live: [0, 1, 2, 3, 4] });
     });
 
-    behaviour("with ordering, finishes the plain topic's backlog first, on every instance", async (context) => {
+    long(behaviour)("with ordering, finishes the plain topic's backlog first, on every instance", async (context) => {
       const release = new Deferred<void>();
       const handled: string[] = [];
       const tenants = ["a", "b", "c", "d", "e", "f"];
@@ -375,7 +389,7 @@ onEachBroker("a worker of a family", (behaviour) => {
     });
   }
 
-  behaviour("runs a tenant's due retries after another tenant is erased during a pause", async (context) => {
+  long(behaviour)("runs a tenant's due retries after another tenant is erased during a pause", async (context) => {
     const calls: string[] = [];
     await sendJobs(context, "erased", 2);
     const worker = await context.connect({ logger: { debug() {}, info() {}, warn() {}, error() {} } }).createWorker({
@@ -397,7 +411,7 @@ onEachBroker("a worker of a family", (behaviour) => {
     await expect.poll(() => calls, SOON).toContain("b 2");
   });
 
-  behaviour("finds a new tenant by polling if the broker's topic watch is disabled", async (context) => {
+  long(behaviour)("finds a new tenant by polling if the broker's topic watch is disabled", async (context) => {
     const proxy = await context.startProxy();
     const types = new Set<string>();
     proxy.onFrame(({ command }) => {
