@@ -1,6 +1,6 @@
 import type { ReceivedEntry } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
-import type { Failure, Outcome } from "./calls/outcome.ts";
+import type { Failure, Outcome, RateLimited } from "./calls/outcome.ts";
 import type { Call, Job, Jobs } from "./jobs/job.ts";
 import type { Phase, Rule } from "./rule.ts";
 
@@ -20,16 +20,21 @@ const PER_MESSAGE = [
 
 type RulesByMethod = { readonly [Method in (typeof PER_MESSAGE)[number]]: readonly Required<Pick<Rule, Method>>[] };
 
+function byMethod(rules: readonly Rule[]): RulesByMethod {
+  const awake = rules.filter(({ isDormant }) => isDormant !== true);
+  const lists = PER_MESSAGE.map((method) => [method, awake.filter((rule) => rule[method] !== undefined)]);
+  return Object.fromEntries(lists) as RulesByMethod;
+}
+
 /** Passes each question and event to a scheduler's rules, in their order. */
-export class RuleSet implements Required<Rule> {
+export class RuleSet implements Required<Omit<Rule, "isDormant">> {
   readonly #all: readonly Rule[];
   /** For each method in `PER_MESSAGE`, the rules that implement it. Asking every rule would slow down every message. */
-  readonly #with: RulesByMethod;
+  #with: RulesByMethod;
 
   constructor(rules: readonly Rule[]) {
     this.#all = rules;
-    const lists = PER_MESSAGE.map((method) => [method, rules.filter((rule) => rule[method] !== undefined)]);
-    this.#with = Object.fromEntries(lists) as RulesByMethod;
+    this.#with = byMethod(rules);
   }
 
   /** Returns the rules that come after the given one. */
@@ -102,6 +107,11 @@ export class RuleSet implements Required<Rule> {
 
   onCallStarted(call: Call): void {
     for (const rule of this.#with.onCallStarted) rule.onCallStarted(call);
+  }
+
+  onRateLimited(call: Call, outcome: RateLimited, nowMs: number): void {
+    for (const rule of this.#all) rule.onRateLimited?.(call, outcome, nowMs);
+    this.#with = byMethod(this.#all);
   }
 
   onCallEnded(call: Call, outcome: Outcome, nowMs: number): void {

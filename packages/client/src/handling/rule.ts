@@ -1,6 +1,6 @@
 import type { ReceivedEntry } from "../consumer/receiving/received-message.ts";
 import type { Message } from "../message.ts";
-import type { Failure, Outcome } from "./calls/outcome.ts";
+import type { Failure, Outcome, RateLimited } from "./calls/outcome.ts";
 import type { Call, Job, Jobs } from "./jobs/job.ts";
 import type { HandlingPlan } from "./plan/handling-plan.ts";
 import type { Services } from "./services.ts";
@@ -23,6 +23,9 @@ export type Phase = "running" | "draining" | "drained" | "stopped";
  * run for every message, so they should not allocate.
  */
 export interface Rule {
+  /** While true, the methods that run for every message are not called. It may only change in {@link onRateLimited}. */
+  readonly isDormant?: boolean;
+
   // Questions. The rules are asked in order, and the first one that objects decides.
 
   /**
@@ -62,6 +65,8 @@ export interface Rule {
   /** A rule has taken the job out of the ready queue, and keeps it. */
   onRecalled?(job: Job): void;
   onCallStarted?(call: Call): void;
+  /** Comes just before {@link onCallEnded}, if the handler has met a rate limit. */
+  onRateLimited?(call: Call, outcome: RateLimited, nowMs: number): void;
   /** The handler has returned, and the outcome has not been applied to the jobs yet. */
   onCallEnded?(call: Call, outcome: Outcome, nowMs: number): void;
   /**

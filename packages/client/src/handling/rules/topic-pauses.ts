@@ -1,6 +1,6 @@
 import { originTopicOf, type Timer } from "@pulsewire/protocol/internal";
 import type { Message } from "../../message.ts";
-import { isRateLimited, type Outcome, type RateLimited } from "../calls/outcome.ts";
+import type { RateLimited } from "../calls/outcome.ts";
 import type { Drain } from "../drain.ts";
 import { publishedPlaceOf } from "../jobs/as-published.ts";
 import { type Call, type Job, type Jobs, receivedEntryOf } from "../jobs/job.ts";
@@ -22,6 +22,8 @@ interface Pause {
  * messages stay in the receiver queues, and the jobs that were already taken wait here, outside the ready queue.
  */
 export class TopicPauses implements Rule {
+  /** Most handlers never meet a rate limit, and should not pay for this rule. */
+  isDormant = true;
   readonly #context: RuleContext;
   readonly #pauses: Map<string, Pause> = new Map();
   /** Caches {@link #topicOf}, which is asked about the first message of each queue whenever a message is taken. */
@@ -61,8 +63,9 @@ export class TopicPauses implements Rule {
     return false;
   }
 
-  onCallEnded({ jobs }: Call, outcome: Outcome, nowMs: number): void {
-    if (!isRateLimited(outcome) || outcome.pauseMs === 0) return;
+  onRateLimited({ jobs }: Call, outcome: RateLimited, nowMs: number): void {
+    if (outcome.pauseMs === 0) return;
+    this.isDormant = false;
     // A handler's batch can mix topics, and the error does not say which one it is about.
     for (const topic of new Set(jobs.map(({ received }) => this.#topicOf(received))))
       this.#pause(topic, outcome, nowMs);
