@@ -21,6 +21,8 @@ const TRANSIENT: readonly PulsarAdminErrorCode[] = [
 ];
 /** The answer to growing a topic that another client has just grown further. */
 const UNPROCESSABLE = 422;
+/** The one server error that is safe to repeat: the topic closed before the subscription was created. */
+const CLOSED_BEFORE_CURSOR = /has already been closed.*openCursorFailed/s;
 
 /** Returns undefined if the broker does not find the resource. */
 export async function unlessMissing<T>(request: Promise<T>): Promise<T | undefined> {
@@ -87,5 +89,6 @@ export async function retryTransient<T>(call: CallOptions, work: (attempt: numbe
 }
 
 export function isTransient(error: unknown): boolean {
-  return error instanceof PulsarAdminError && (TRANSIENT.includes(error.code) || error.status === UNPROCESSABLE);
+  if (!(error instanceof PulsarAdminError)) return false;
+  return TRANSIENT.includes(error.code) || error.status === UNPROCESSABLE || CLOSED_BEFORE_CURSOR.test(error.reason);
 }

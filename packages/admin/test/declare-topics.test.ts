@@ -67,6 +67,18 @@ describe("declareTopics", () => {
     await expect(declaring).rejects.toMatchObject({ code: "SERVER_ERROR" });
   });
 
+  it("creates a subscription again if the topic closed before it had a cursor", async () => {
+    let attempts = 0;
+    const { url } = await serveLines((line) => {
+      if (line.endsWith("/partitions")) return [200, '{"partitions":0}'];
+      if (line.startsWith("GET")) return [200, attempts < 2 ? "[]" : '["s"]'];
+      const closed = "ManagedLedger orders has already been closed\n\tat PersistentTopic$3.openCursorFailed";
+      return ++attempts === 1 ? [500, closed] : [204];
+    });
+    await adminOf(url).declareTopics([{ topic: "orders", subscriptions: ["s"] }]);
+    expect(attempts).toBe(2);
+  });
+
   it("rejects if the broker's changes do not last", async () => {
     const { url } = await serveLines((line) => [line.startsWith("GET") ? 404 : 204]);
     await expect(adminOf(url).declareTopics([{ topic: "orders" }])).rejects.toThrow("does not show them");
