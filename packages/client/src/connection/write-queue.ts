@@ -3,8 +3,8 @@ import type { Transport } from "./dialer.ts";
 
 // Backpressure threshold, large enough for several full batches.
 const HIGH_WATER_BYTES = 1024 * 1024;
-// Enough to repay a system call. Sending it at once lets the broker work while the next frames are encoded.
-const FLUSH_BYTES = 16 * 1024;
+// Sending this at once lets the broker work while the next frames are encoded. Smaller writes cost both sides more.
+const FLUSH_BYTES = 64 * 1024;
 
 /** Coalesces the small frames of one tick into a single system call and signals backpressure. */
 export class WriteQueue {

@@ -36,11 +36,11 @@ it("corks once per tick and uncorks after its promise reactions", async () => {
   expect(transport.calls).toEqual(["cork", "write 1", "write 2", "uncork", "cork", "write 3", "uncork"]);
 });
 
-it("flushes within a tick once 16 KiB are queued", async () => {
+it("flushes within a tick once 64 KiB are queued", async () => {
   const transport = new StubTransport();
   const queue = new WriteQueue(transport);
-  for (const bytes of [16_000, 384, 1]) queue.write(Buffer.alloc(bytes));
-  expect(transport.calls).toEqual(["cork", "write 16000", "write 384", "uncork", "cork", "write 1"]);
+  for (const bytes of [65_000, 536, 1]) queue.write(Buffer.alloc(bytes));
+  expect(transport.calls).toEqual(["cork", "write 65000", "write 536", "uncork", "cork", "write 1"]);
   await reactions();
   expect(transport.calls.slice(6)).toEqual(["uncork"]);
 });
