@@ -29,6 +29,8 @@ export interface Batch {
 const SMALLEST_CAPACITY_BYTES = 1024;
 /** Keeps the cost of reading the clock low, and an overdue batch large enough to be worth sending. */
 const MESSAGES_PER_AGE_CHECK = 32;
+/** After this many new keys in a row, the next key is not expected to repeat either. */
+const NEW_KEYS_IN_A_ROW = 16;
 
 /**
  * Collects messages into batches. Payloads are copied immediately, so the caller can reuse its buffer once `send()`
@@ -42,6 +44,7 @@ export class Batcher {
   readonly #clock: Clock;
   readonly #isEnabled: boolean;
   readonly #splitsByKey: boolean;
+  readonly #maySkipBatch: boolean;
   readonly #maxMessages: number;
   /** Payload bytes before compression. */
   readonly #maxBytes: number;
@@ -57,6 +60,8 @@ export class Batcher {
   #open: Batch | undefined;
   /** The first message of the newest open batch. */
   #newest: OutgoingMessage | undefined;
+  #lastKey: string | undefined;
+  #newKeys = 0;
   #count = 0;
   #payloadBytes = 0;
   #hasFullBatch = false;
@@ -68,6 +73,8 @@ export class Batcher {
     this.#clock = clock;
     this.#isEnabled = options.batchingEnabled;
     this.#splitsByKey = options.splitsByKey;
+    // Outside a batch, a small chunk size would split the message.
+    this.#maySkipBatch = options.splitsByKey && !options.chunkingEnabled;
     this.#maxMessages = options.batchingMaxMessages;
     this.#maxBytes = options.batchingMaxBytes;
     const groups = keyGroupsOn(options.topic, options.definition);
@@ -81,6 +88,10 @@ export class Batcher {
     this.#plainFromBytes = Math.max(this.#maxBytes, batchesLarger ? largePayloads.minBytes : 0);
     if (options.batcher !== undefined) this.#keyOf = ({ batchName }) => batchName;
     else if (options.batchingType === "KeyBased") this.#keyOf = keySharedKeyOf;
+  }
+
+  get isEmpty(): boolean {
+    return this.#count === 0;
   }
 
   get isFull(): boolean {
@@ -113,6 +124,17 @@ export class Batcher {
       message.replicateTo === undefined &&
       message.encryption === undefined
     );
+  }
+
+  /**
+   * Whether the message would most likely stay alone in its batch, which would cost a copy and a timer for nothing.
+   * Call it once for each batchable message.
+   */
+  wouldBeAlone({ partitionKey }: OutgoingMessage): boolean {
+    if (!this.#maySkipBatch) return false;
+    this.#newKeys = partitionKey === this.#lastKey ? 0 : this.#newKeys + 1;
+    this.#lastKey = partitionKey;
+    return this.#newKeys > NEW_KEYS_IN_A_ROW;
   }
 
   /**

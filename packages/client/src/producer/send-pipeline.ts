@@ -172,7 +172,7 @@ export class SendPipeline {
     if (this.#borrowsName || (isRepeat && this.#options.name === undefined))
       storeIdentity(message, randomIdentity(), this.#options.topic);
     // A possible duplicate must not share an entry, or the broker would drop the new messages with it.
-    if (isRepeat || !this.#batcher.isBatchable(message)) {
+    if (isRepeat || !this.#batcher.isBatchable(message) || this.#batcher.wouldBeAlone(message)) {
       this.#flushBatch();
       this.#sendUnbatched(message, sequenceId);
       return;
@@ -219,8 +219,8 @@ export class SendPipeline {
   }
 
   #flushBatch(): void {
+    if (this.#batcher.isEmpty) return;
     const batches = this.#takeBatches();
-    if (batches.length === 0) return;
     const failed: [batch: Batch, reason: unknown][] = [];
     for (const batch of batches) {
       try {

@@ -94,6 +94,36 @@ describe("batching", () => {
     expect(broker.connection.sends().map(({ numMessages }) => numMessages)).toEqual(sizes);
   });
 
+  describe("after 16 new keys in a row", () => {
+    const keys = Array.from({ length: 20 }, (_, index) => `key-${index}`);
+
+    it("sends each message at once and in order, until a key repeats", async () => {
+      const broker = new FakeBroker();
+      const producer = await broker.create({ batchingMaxPublishDelayMs: 10 });
+      const sends = keys.map((key) => send(producer, { key, value: key }));
+      expect(broker.connection.texts()).toEqual(keys);
+      for (const key of ["a", "a", "a", "b", "b"]) sends.push(send(producer, { key, value: key }));
+      await broker.clock.advance(10);
+      const entries = broker.connection.sends().map(({ messages }) => messages.map(({ text }) => text).join(""));
+      expect(entries).toEqual([...keys, "a", "aa", "bb"]);
+      broker.connection.receiptAll();
+      expect(await outcomes(sends)).toEqual(sends.map(() => "sent"));
+    });
+
+    it.each([
+      ["MixedKeys", { batchingType: "MixedKeys" }, 1],
+      ["KeyBased", { batchingType: "KeyBased" }, 20],
+      ["a small chunk size", { chunkingEnabled: true, chunkMaxMessageSizeBytes: 2 }, 20],
+    ] as const)("still batches with %s", async (_, options, entries) => {
+      const broker = new FakeBroker();
+      const producer = await broker.create({ ...options, batchingMaxPublishDelayMs: 10 });
+      for (const key of keys) void send(producer, { key, value: key });
+      expect(broker.connection.frames.length).toBeLessThan(entries);
+      await broker.clock.advance(10);
+      expect(broker.connection.frames).toHaveLength(entries);
+    });
+  });
+
   it("waits for an explicit publish delay even when nothing is pending", async () => {
     const broker = new FakeBroker();
     const producer = await broker.create({ batchingMaxPublishDelayMs: 1 });
