@@ -9,6 +9,7 @@ export interface Case
     | "keyGroups"
     | "hashingScheme"
     | "keyBasedBatching"
+    | "defaultBatching"
     | "compression"
     | "batched"
     | "openSends"
@@ -65,27 +66,30 @@ export const CASES: readonly Case[] = [
 ];
 
 const partitioned = { ...produce, partitions: 16 } as const;
-/** Both Pulsewire and Java keep each key's order across instances. */
-const inKeyOrder = { definition: "keyed", keyBasedBatching: true } as const;
-const grouped = { ...inKeyOrder, keyGroups: 64 } as const;
+/** Both Pulsewire and Java keep each key's order across instances. Keys rarely repeat, so an entry has one message. */
+const inKeyOrder = { keyBasedBatching: true } as const;
+const entries = { ...consume, ...inKeyOrder, stored: 200_000 } as const;
+const grouped = { ...inKeyOrder, definition: "keyed", keyGroups: 64 } as const;
 
-export const PRODUCE_VALIDATED: Case = { ...partitioned, name: "produce-mixed", definition: "mixed" };
+export const PRODUCE_VALIDATED: Case = { ...partitioned, name: "produce-mixed-validated", definition: "mixed" };
 export const CONSUME_VALIDATED: Case = { ...consume, name: "consume-validated", definition: "keyed" };
 
 /** The default cases of `--ordered`. */
 export const ORDERED_CASES: readonly Case[] = [
   { ...partitioned, ...inKeyOrder, name: "produce-keys" },
-  { ...partitioned, ...grouped, name: "produce-groups" },
+  { ...partitioned, ...inKeyOrder, name: "produce-keys-validated", definition: "keyed" },
+  { ...partitioned, ...inKeyOrder, ...small, name: "produce-keys-100-bytes" },
+  { ...entries, name: "consume-keys" },
+  { ...entries, ...small, name: "consume-keys-100-bytes" },
+  { ...entries, name: "worker-keys", kind: "work", ordering: "key" },
+  { ...entries, ...small, name: "worker-keys-100-bytes", kind: "work", ordering: "key" },
   { ...partitioned, ...grouped, name: "produce-groups-murmur3", hashingScheme: "Murmur3_32Hash" },
-  { ...produce, ...grouped, name: "produce-groups-no-partitions" },
   { ...consume, ...grouped, name: "worker-groups", kind: "work", ordering: "key", stored: 300_000 },
   { ...consume, name: "worker-by-topic", kind: "work", ordering: "topic" },
-  { ...consume, name: "worker-by-topic-queue-8000", kind: "work", ordering: "topic", receiverQueueSize: 8000 },
   { ...consume, name: "worker-by-topic-validated", kind: "work", ordering: "topic", definition: "keyed" },
   CONSUME_VALIDATED,
   PRODUCE_VALIDATED,
-  { ...partitioned, name: "produce-keys-to-mixed", definition: "keyed" },
-  { ...consume, name: "worker-by-key-on-mixed", kind: "work", ordering: "key", definition: "keyed" },
+  { ...partitioned, name: "produce-both-defaults", defaultBatching: true },
 ];
 
 const unbatched = { batched: false, stored: 200_000 } as const;

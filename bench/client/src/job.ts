@@ -31,8 +31,10 @@ export interface Job {
   readonly hashingScheme?: "Murmur3_32Hash" | undefined;
   /** Passes a definition's validator through `z.compile()`. */
   readonly compilesValidator?: boolean | undefined;
-  /** Makes the Java client batch by key. */
+  /** Keeps keys apart: Java gets key-based batches, and Pulsewire its default. Otherwise all clients mix keys. */
   readonly keyBasedBatching?: boolean | undefined;
+  /** Leaves each client its default, so that only Pulsewire keeps keys apart. */
+  readonly defaultBatching?: boolean | undefined;
   readonly compression: "NONE" | "LZ4" | "SNAPPY" | "ZSTD";
   readonly batched: boolean;
   /** Maximum number of pending sends, which for `await` is the number of callers. */

@@ -57,6 +57,7 @@ export async function measureCase(
     keyGroups: each.keyGroups,
     hashingScheme: each.hashingScheme,
     keyBasedBatching: each.keyBasedBatching,
+    defaultBatching: each.defaultBatching,
     compression: each.compression,
     batched: each.batched,
     openSends: each.openSends,

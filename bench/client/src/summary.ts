@@ -4,6 +4,9 @@ import { median, ratiosOf, withSpread } from "./results.ts";
 import { type Measurement, type Outcomes, rateOf } from "./rounds.ts";
 
 type Results = readonly (readonly [Case, Measurement])[];
+type Figure = (outcome: Outcome) => number;
+
+const cpuOf: Figure = ({ cpuSeconds, messages }) => (cpuSeconds / messages) * 1e6;
 
 function table(headings: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const lines = [headings, headings.map((_, column) => (column === 0 ? "---" : "---:")), ...rows];
@@ -35,32 +38,34 @@ function clientsOf(results: Results): string[] {
 
 function ratioTable(results: Results, withMeans: boolean): string[] {
   const peers = clientsOf(results).filter((name) => name !== "pulsewire");
+  const cpuPeers = peers.filter((name) => name === "java" || name === "baseline");
   const rows = results.map(([{ name, compression }, { outcomes, compressionRatio }]) => [
     compression === "NONE" ? name : `${name} (${compressionRatio.toFixed(1)}:1)`,
     ...ratioCells(peers, outcomes),
+    ...ratioCells(cpuPeers, outcomes, cpuOf),
   ]);
   const means = peers.map((peer) => {
     const measured = results.filter(([, { outcomes }]) => outcomes.has(peer));
     const product = measured.reduce((all, [, { outcomes }]) => all * median(ratiosTo(peer, outcomes)), 1);
     return (product ** (1 / measured.length)).toFixed(2);
   });
-  if (withMeans && rows.length > 1) rows.push(["geometric mean", ...means]);
-  return table(["Case", ...peers.map((peer) => `To ${peer}`)], rows);
+  if (withMeans && rows.length > 1) rows.push(["geometric mean", ...means, ...cpuPeers.map(() => "–")]);
+  return table(["Case", ...peers.map((peer) => `To ${peer}`), ...cpuPeers.map((peer) => `CPU time to ${peer}`)], rows);
 }
 
-function ratioCells(peers: readonly string[], outcomes: Outcomes): string[] {
-  return peers.map((peer) => (outcomes.has(peer) ? withSpread(ratiosTo(peer, outcomes), 2) : "–"));
+function ratioCells(peers: readonly string[], outcomes: Outcomes, figure: Figure = rateOf): string[] {
+  return peers.map((peer) => (outcomes.has(peer) ? withSpread(ratiosTo(peer, outcomes, figure), 2) : "–"));
 }
 
-/** Divides Pulsewire's rate by the peer's, round by round. */
-function ratiosTo(peer: string, outcomes: Outcomes): number[] {
-  const ratesOf = (client: string): number[] => outcomes.get(client)?.map(rateOf) ?? [];
-  return ratiosOf(ratesOf("pulsewire"), ratesOf(peer));
+/** Divides Pulsewire's figure by the peer's, round by round. */
+function ratiosTo(peer: string, outcomes: Outcomes, figure: Figure = rateOf): number[] {
+  const figuresOf = (client: string): number[] => outcomes.get(client)?.map(figure) ?? [];
+  return ratiosOf(figuresOf("pulsewire"), figuresOf(peer));
 }
 
-const COSTS: readonly (readonly [heading: string, figure: (outcome: Outcome) => number])[] = [
+const COSTS: readonly (readonly [heading: string, figure: Figure])[] = [
   ["k msg/s", (outcome) => rateOf(outcome) / 1000],
-  ["Client CPU µs", ({ cpuSeconds, messages }) => (cpuSeconds / messages) * 1e6],
+  ["Client CPU µs", cpuOf],
   ["Broker CPU µs", ({ brokerCpuSeconds = Number.NaN, messages }) => (brokerCpuSeconds / messages) * 1e6],
   ["Peak RSS MB", ({ peakRssMb }) => peakRssMb],
   ["Allocated bytes", ({ allocatedBytes = Number.NaN, messages }) => allocatedBytes / messages],

@@ -23,8 +23,7 @@ await serveJobs(async (job) => {
     const producer = await client.createProducer({
       ...target,
       batchingEnabled: job.batched,
-      // The other clients mix keys, unless the case has a keyed definition.
-      batchingType: job.definition === "keyed" ? undefined : "MixedKeys",
+      batchingType: job.keyBasedBatching || job.defaultBatching || job.definition === "keyed" ? undefined : "MixedKeys",
       compressionType: job.compression,
       maxPendingMessages: Math.max(job.openSends, 1000),
       blockIfQueueFull: true,
