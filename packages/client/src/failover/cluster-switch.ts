@@ -13,6 +13,8 @@ import { ClusterLink, type ClusterLinkOptions } from "./cluster-link.ts";
 export class ClusterSwitch {
   readonly #options: ClusterLinkOptions;
   #target: ServiceTarget;
+  /** Formatted once, because diagnostics read it for each message. */
+  #serviceUrl: string;
   #current: ClusterLink;
   /** Keyed by service URL. */
   readonly #migrated: Map<string, ClusterLink> = new Map();
@@ -43,13 +45,14 @@ export class ClusterSwitch {
   constructor(options: ClusterLinkOptions) {
     this.#options = options;
     this.#target = options.target;
+    this.#serviceUrl = formatServiceUrl(options.target);
     this.name = nameOf(options.target);
     this.#current = new ClusterLink(options.target, options);
   }
 
   /** The current service URL, without credentials. */
   get serviceUrl(): string {
-    return formatServiceUrl(this.#target);
+    return this.#serviceUrl;
   }
 
   get target(): ServiceTarget {
@@ -75,6 +78,7 @@ export class ClusterSwitch {
       this.name = nameOf(target);
     }
     this.#target = target;
+    this.#serviceUrl = formatServiceUrl(target);
     this.#switches += 1;
     this.#current = new ClusterLink(target, this.#options);
     this.#closeMigrated(switchedError());
