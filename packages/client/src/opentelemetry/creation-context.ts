@@ -22,9 +22,12 @@ const getter: TextMapGetter<Properties> = {
 
 /** Extracts the creation span context from message properties, if present. */
 export function creationSpanOf(properties: Properties | undefined): SpanContext | undefined {
-  if (!isContainer(properties)) return undefined;
-  const creation = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, properties, getter));
-  return creation !== undefined && trace.isSpanContextValid(creation) ? creation : undefined;
+  return isContainer(properties) ? validSpanOf(propagation.extract(ROOT_CONTEXT, properties, getter)) : undefined;
+}
+
+export function validSpanOf(holder: Context): SpanContext | undefined {
+  const span = trace.getSpanContext(holder);
+  return span !== undefined && trace.isSpanContextValid(span) ? span : undefined;
 }
 
 /** Extends `base` with the context propagated in the message, including its span. */

@@ -18,28 +18,67 @@ export interface Actor {
   readonly serviceUrl?: string | undefined;
 }
 
-/** Saves parsing the URL for each message. */
+/** The span name and attributes that an operation's messages share. */
+export class OperationAttributes {
+  readonly spanName: string;
+  /** The low-cardinality attributes. The SDK must get a copy, because a view may change it. */
+  readonly ofMetrics: Readonly<Attributes>;
+  readonly #ofSpans: Readonly<Attributes>;
+  #byHandler: Map<string, Attributes> | undefined;
+
+  constructor(operation: Operation, { topic, subscription, serviceUrl }: Actor) {
+    // The SDK sorts the keys of every measurement, which is quicker if they are added in alphabetical order.
+    const metrics: Attributes = {};
+    // Unlike metrics, spans also have the random names and the tenants' ids.
+    const fullNames: Attributes = {};
+    this.spanName = operation;
+    if (topic !== undefined) {
+      const name = parentTopicOf(topic);
+      const template = topicTemplateOf(name);
+      const partition = partitionOf(topic);
+      this.spanName = `${operation} ${template}`;
+      metrics[template === name ? "messaging.destination.name" : "messaging.destination.template"] = template;
+      if (partition >= 0) metrics["messaging.destination.partition.id"] = String(partition);
+      fullNames["messaging.destination.name"] = name;
+      if (template !== name && isTemporaryTopic(name)) {
+        fullNames["messaging.destination.temporary"] = true;
+        fullNames["messaging.destination.anonymous"] = true;
+      }
+    }
+    if (subscription !== undefined) {
+      metrics["messaging.destination.subscription.name"] = subscriptionTemplateOf(subscription);
+      fullNames["messaging.destination.subscription.name"] = subscription;
+    }
+    metrics["messaging.operation.name"] = operation;
+    metrics["messaging.operation.type"] = operation;
+    metrics["messaging.system"] = "pulsar";
+    if (serviceUrl !== undefined) Object.assign(metrics, serverAttributes(serviceUrl));
+    this.ofMetrics = metrics;
+    this.#ofSpans = { ...metrics, ...fullNames };
+  }
+
+  /** Returns a new object, to which the caller may add. */
+  ofSpan(clientId: string | undefined): Attributes {
+    const attributes = { ...this.#ofSpans };
+    if (clientId !== undefined) attributes["messaging.client.id"] = clientId;
+    return attributes;
+  }
+
+  /** Returns the metrics' attributes with a handler's name. The object is the same for each call. */
+  ofHandler(handler: string | undefined): Readonly<Attributes> {
+    if (handler === undefined) return this.ofMetrics;
+    this.#byHandler ??= new Map();
+    let attributes = this.#byHandler.get(handler);
+    if (attributes === undefined) {
+      attributes = { ...this.ofMetrics, "pulsewire.handler": handler };
+      this.#byHandler.set(handler, attributes);
+    }
+    return attributes;
+  }
+}
+
+/** Saves parsing the URL for each topic. */
 let lastServer: { readonly serviceUrl: string; readonly attributes: Attributes } | undefined;
-
-export function spanName(operation: Operation, { topic }: Actor): string {
-  return topic === undefined ? operation : `${operation} ${topicTemplateOf(parentTopicOf(topic))}`;
-}
-
-/** Returns the low-cardinality attributes shared by spans and metrics. */
-export function operationAttributes(operation: Operation, { topic, subscription, serviceUrl }: Actor): Attributes {
-  const partition = topic === undefined ? -1 : partitionOf(topic);
-  return {
-    "messaging.system": "pulsar",
-    "messaging.operation.name": operation,
-    "messaging.operation.type": operation,
-    ...(serviceUrl === undefined ? {} : serverAttributes(serviceUrl)),
-    ...(topic === undefined ? {} : destinationAttributes(parentTopicOf(topic))),
-    ...(partition < 0 ? {} : { "messaging.destination.partition.id": String(partition) }),
-    ...(subscription === undefined
-      ? {}
-      : { "messaging.destination.subscription.name": subscriptionTemplateOf(subscription) }),
-  };
-}
 
 /** Uses the service URL's first host, so that a series stays the same when its topic moves to another broker. */
 function serverAttributes(serviceUrl: string): Attributes {
@@ -48,27 +87,6 @@ function serverAttributes(serviceUrl: string): Attributes {
     lastServer = { serviceUrl, attributes: { "server.address": first?.host, "server.port": first?.port } };
   }
   return lastServer.attributes;
-}
-
-function destinationAttributes(topic: string): Attributes {
-  const template = topicTemplateOf(topic);
-  return template === topic ? { "messaging.destination.name": topic } : { "messaging.destination.template": template };
-}
-
-/** Unlike metrics, spans also have the random names and the tenants' ids. */
-export function spanAttributes(operation: Operation, actor: Actor): Attributes {
-  const { topic, subscription, clientId } = actor;
-  const attributes = operationAttributes(operation, actor);
-  if (topic !== undefined && "messaging.destination.template" in attributes) {
-    attributes["messaging.destination.name"] = parentTopicOf(topic);
-    if (isTemporaryTopic(parentTopicOf(topic))) {
-      attributes["messaging.destination.temporary"] = true;
-      attributes["messaging.destination.anonymous"] = true;
-    }
-  }
-  if (subscription !== undefined) attributes["messaging.destination.subscription.name"] = subscription;
-  if (clientId !== undefined) attributes["messaging.client.id"] = clientId;
-  return attributes;
 }
 
 export function messageAttributes(message: Message<unknown>): Attributes {
@@ -80,6 +98,7 @@ export function messageAttributes(message: Message<unknown>): Attributes {
 
 /** Returns the partition that all messages share, otherwise the topic they share, otherwise undefined. */
 export function commonTopic(messages: readonly Message<unknown>[]): string | undefined {
+  if (messages.length === 1) return messages[0]?.topic;
   const partitions = new Set(messages.map(({ topic }) => topic));
   const common = partitions.size === 1 ? partitions : new Set([...partitions].map(parentTopicOf));
   return common.size === 1 ? [...common][0] : undefined;

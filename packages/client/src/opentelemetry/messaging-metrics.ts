@@ -1,7 +1,8 @@
 import type { Attributes, Counter, Histogram, Meter } from "@opentelemetry/api";
+import { BatchedCounter } from "./batched-counter.ts";
 import { errorType } from "./error-type.ts";
 import { HandlerMetrics } from "./handler-metrics.ts";
-import { type Actor, type Operation, operationAttributes } from "./messaging-attributes.ts";
+import type { OperationAttributes } from "./messaging-attributes.ts";
 
 /** In seconds, as the semantic conventions recommend. */
 const BOUNDARIES = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
@@ -13,7 +14,7 @@ export type Failure = { readonly error?: unknown } | undefined;
 export class MessagingMetrics {
   readonly handlers: HandlerMetrics;
   readonly #sent: Counter;
-  readonly #consumed: Counter;
+  readonly #consumed: BatchedCounter;
   readonly #operationDuration: Histogram;
   readonly #processDuration: Histogram;
 
@@ -24,10 +25,12 @@ export class MessagingMetrics {
       description: "Number of messages producer attempted to send to the broker.",
       unit: "{message}",
     });
-    this.#consumed = meter.createCounter("messaging.client.consumed.messages", {
-      description: "Number of messages that were delivered to the application.",
-      unit: "{message}",
-    });
+    this.#consumed = new BatchedCounter(
+      meter.createCounter("messaging.client.consumed.messages", {
+        description: "Number of messages that were delivered to the application.",
+        unit: "{message}",
+      }),
+    );
     this.#operationDuration = meter.createHistogram("messaging.client.operation.duration", {
       description: "Duration of messaging operation initiated by a producer or consumer client.",
       ...duration,
@@ -36,31 +39,31 @@ export class MessagingMetrics {
       description: "Duration of processing operation.",
       ...duration,
     });
-    this.handlers = new HandlerMetrics(meter, duration, isRecording);
+    this.handlers = new HandlerMetrics(meter, duration, isRecording, this.#consumed.flush);
   }
 
   /** Records a `send()` that has settled. The conventions forbid counting a message that never left the client. */
-  sent(actor: Actor, durationMs: number, failure: Failure, wasSent: boolean): void {
-    const attributes = withError("send", actor, failure);
+  sent(operation: OperationAttributes, durationMs: number, failure: Failure, wasSent: boolean): void {
+    const attributes = withError(operation, failure);
     if (wasSent) this.#sent.add(1, attributes);
     this.#operationDuration.record(durationMs / 1000, attributes);
   }
 
   /** Counts messages delivered to the application. */
-  consumed(operation: Operation, actor: Actor, count: number): void {
-    this.#consumed.add(count, operationAttributes(operation, actor));
+  consumed(operation: OperationAttributes, count: number): void {
+    this.#consumed.add(count, operation.ofMetrics);
   }
 
-  received(actor: Actor, durationMs: number, failure: Failure): void {
-    this.#operationDuration.record(durationMs / 1000, withError("receive", actor, failure));
+  received(operation: OperationAttributes, durationMs: number, failure: Failure): void {
+    this.#operationDuration.record(durationMs / 1000, withError(operation, failure));
   }
 
-  processed(actor: Actor, durationMs: number, failure: Failure): void {
-    this.#processDuration.record(durationMs / 1000, withError("process", actor, failure));
+  processed(operation: OperationAttributes, durationMs: number, failure: Failure): void {
+    this.#processDuration.record(durationMs / 1000, withError(operation, failure));
   }
 }
 
-function withError(operation: Operation, actor: Actor, failure: Failure): Attributes {
-  const attributes = operationAttributes(operation, actor);
-  return failure === undefined ? attributes : { ...attributes, "error.type": errorType(failure.error) };
+function withError(operation: OperationAttributes, failure: Failure): Attributes {
+  const attributes = operation.ofMetrics;
+  return failure === undefined ? { ...attributes } : { ...attributes, "error.type": errorType(failure.error) };
 }

@@ -1,9 +1,10 @@
-import { type Context, context, ROOT_CONTEXT, type Span, SpanKind, trace } from "@opentelemetry/api";
+import { type Context, context, type Link, ROOT_CONTEXT, type Span, SpanKind, trace } from "@opentelemetry/api";
 import { isPromise } from "@pulsewire/protocol/internal";
 import type { Message } from "../message.ts";
 import type { HandlerDiagnostics, ListenerDiagnostics } from "../monitoring/channels.ts";
-import { linksTo, withContextOf } from "./creation-context.ts";
-import { type Actor, messageAttributes, spanAttributes, spanName } from "./messaging-attributes.ts";
+import { attributesOf } from "./attribute-cache.ts";
+import { creationSpanOf, linksTo, validSpanOf, withContextOf } from "./creation-context.ts";
+import { type Actor, messageAttributes } from "./messaging-attributes.ts";
 import type { Failure } from "./messaging-metrics.ts";
 import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";
@@ -27,7 +28,7 @@ export class ProcessTelemetry {
     const listener = published as ListenerDiagnostics;
     const { topic, subscription, consumerName: clientId, serviceUrl, message, call } = listener;
     const actor = { topic, subscription, clientId, serviceUrl };
-    this.#scope.metrics.consumed("process", actor, 1);
+    this.#scope.metrics.consumed(attributesOf("process", actor), 1);
     // The active context is the one the consumer was created in, which is unrelated to this message.
     listener.call = () => this.run(actor, message, ROOT_CONTEXT, call);
   };
@@ -35,9 +36,11 @@ export class ProcessTelemetry {
   /** Adds a handler's batch and error to the spans. Workers and frameworks hide both from the listener. */
   readonly onHandlerEnd = (published: unknown): void => {
     const call = published as HandlerDiagnostics;
-    const processes = call.messages?.flatMap((message) => this.#open.get(message) ?? []) ?? [];
+    const { messages = [] } = call;
+    if (messages.length <= 1 && !("error" in call)) return;
+    const processes = messages.flatMap((message) => this.#open.get(message) ?? []);
     // A batch runs in the span of its first message.
-    processes[0]?.span.addLinks?.(linksTo(call.messages?.slice(1) ?? []));
+    processes[0]?.span.addLinks?.(linksTo(messages.slice(1)));
     if (!("error" in call)) return;
     for (const open of processes) {
       open.failure = { error: call.error };
@@ -50,15 +53,19 @@ export class ProcessTelemetry {
   /** @param base the parent context if the message carries none */
   run<R>(actor: Actor, message: Message<unknown>, base: Context, action: () => R): R {
     const parent = withContextOf(message, base);
-    const active = trace.getSpanContext(base);
-    const isReplaced =
-      active && trace.isSpanContextValid(active) && active.spanId !== trace.getSpanContext(parent)?.spanId;
-    const options = {
-      kind: SpanKind.CONSUMER,
-      links: [...linksTo([message]), ...(isReplaced ? [{ context: active }] : [])],
-      attributes: { ...spanAttributes("process", actor), ...messageAttributes(message) },
-    };
-    const span = this.#scope.tracer.startSpan(spanName("process", actor), options, parent);
+    // Any other base may have a span of its own, which the parent then inherits.
+    const creation = base === ROOT_CONTEXT ? validSpanOf(parent) : creationSpanOf(message.properties);
+    const active = validSpanOf(base);
+    const ofMessage = messageAttributes(message);
+    const links: Link[] = creation === undefined ? [] : [{ context: creation, attributes: ofMessage }];
+    if (active !== undefined && active.spanId !== trace.getSpanContext(parent)?.spanId) links.push({ context: active });
+    const operation = attributesOf("process", actor);
+    const attributes = Object.assign(operation.ofSpan(actor.clientId), ofMessage);
+    const span = this.#scope.tracer.startSpan(
+      operation.spanName,
+      { kind: SpanKind.CONSUMER, links, attributes },
+      parent,
+    );
     const startedAtMs = performance.now();
     const open: OpenProcess = { span };
     // A handler's own call of `process()` must not replace the listener's span.
@@ -66,7 +73,7 @@ export class ProcessTelemetry {
     const end = (failure?: { readonly error: unknown }): void => {
       if (failure !== undefined) recordFailure(span, failure.error);
       span.end();
-      this.#scope.metrics.processed(actor, performance.now() - startedAtMs, failure ?? open.failure);
+      this.#scope.metrics.processed(operation, performance.now() - startedAtMs, failure ?? open.failure);
     };
     try {
       const result = context.with(trace.setSpan(parent, span), action);

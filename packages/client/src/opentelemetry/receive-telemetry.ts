@@ -3,8 +3,9 @@ import { PulsarError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import type { ReceiveDiagnostics } from "../monitoring/channels.ts";
 import { isCrashTopic } from "../topics/crash-topic-name.ts";
+import { attributesOf } from "./attribute-cache.ts";
 import { linksTo } from "./creation-context.ts";
-import { type Actor, commonTopic, messageAttributes, spanAttributes, spanName } from "./messaging-attributes.ts";
+import { type Actor, commonTopic, messageAttributes, type OperationAttributes } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";
 
@@ -44,35 +45,31 @@ export class ReceiveTelemetry {
     const open = this.#open.get(receive);
     if (open === undefined || (messages.length === 0 && !isFailure(error))) return;
     const durationMs = performance.now() - open.startedAtMs;
-    for (const message of messages) this.#receivers.set(message, actorOf(receive, message.topic));
-    for (const topic of new Set(messages.map((message) => message.topic))) {
-      const count = messages.filter((message) => message.topic === topic).length;
-      this.#scope.metrics.consumed("receive", actorOf(receive, topic), count);
+    const { metrics } = this.#scope;
+    let actor: Actor | undefined;
+    for (const message of messages) {
+      if (actor?.topic !== message.topic) actor = actorOf(receive, message.topic);
+      this.#receivers.set(message, actor);
+      metrics.consumed(attributesOf("receive", actor), 1);
     }
-    const failure = messages.length === 0 ? receive : undefined;
-    this.#scope.metrics.received(actorOf(receive, commonTopic(messages)), durationMs, failure);
-    if (receive.isDurable) this.#addSpan(receive, messages, open, durationMs);
+    const operation = attributesOf("receive", actorOf(receive, commonTopic(messages)));
+    metrics.received(operation, durationMs, messages.length === 0 ? receive : undefined);
+    if (receive.isDurable) this.#addSpan(receive, operation, open, durationMs);
   };
 
   #addSpan(
     receive: ReceiveDiagnostics,
-    messages: readonly Message<unknown>[],
+    operation: OperationAttributes,
     { startedAt, parent }: OpenReceive,
     durationMs: number,
   ): void {
-    const actor = actorOf(receive, commonTopic(messages));
+    const { messages = [] } = receive;
     const [first] = messages;
-    const options = {
-      kind: SpanKind.CLIENT,
-      startTime: startedAt,
-      links: linksTo(messages),
-      attributes: {
-        ...spanAttributes("receive", actor),
-        ...(receive.isBatch ? { "messaging.batch.message_count": messages.length } : {}),
-        ...(receive.isBatch || first === undefined ? {} : messageAttributes(first)),
-      },
-    };
-    const span = this.#scope.tracer.startSpan(spanName("receive", actor), options, parent);
+    const attributes = operation.ofSpan(receive.consumerName);
+    if (receive.isBatch) attributes["messaging.batch.message_count"] = messages.length;
+    else if (first !== undefined) Object.assign(attributes, messageAttributes(first));
+    const options = { kind: SpanKind.CLIENT, startTime: startedAt, links: linksTo(messages), attributes };
+    const span = this.#scope.tracer.startSpan(operation.spanName, options, parent);
     if (messages.length === 0) recordFailure(span, receive.error);
     span.end(startedAt + durationMs);
   }

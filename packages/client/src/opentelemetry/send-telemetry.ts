@@ -1,13 +1,15 @@
 import { context, type Span, SpanKind, trace } from "@opentelemetry/api";
 import type { SendDiagnostics } from "../monitoring/channels.ts";
 import { isCrashTopic } from "../topics/crash-topic-name.ts";
+import { attributesOf } from "./attribute-cache.ts";
 import { creationSpanOf, injectContext } from "./creation-context.ts";
-import { type Actor, spanAttributes, spanName } from "./messaging-attributes.ts";
+import type { OperationAttributes } from "./messaging-attributes.ts";
 import { recordFailure } from "./record-failure.ts";
 import type { TelemetryScope } from "./telemetry-scope.ts";
 
 interface OpenSend {
   readonly span: Span;
+  readonly operation: OperationAttributes;
   readonly startedAtMs: number;
 }
 
@@ -26,14 +28,14 @@ export class SendTelemetry {
   readonly onStart = (published: unknown): void => {
     const send = published as SendDiagnostics;
     if (isCrashTopic(send.topic)) return;
-    const actor = actorOf(send);
+    const operation = attributesOf("send", send);
     const creation = creationSpanOf(send.message.properties);
-    const span = this.#scope.tracer.startSpan(spanName("send", actor), {
+    const span = this.#scope.tracer.startSpan(operation.spanName, {
       kind: creation === undefined ? SpanKind.PRODUCER : SpanKind.CLIENT,
-      attributes: spanAttributes("send", actor),
+      attributes: operation.ofSpan(send.producerName),
       links: creation === undefined ? [] : [{ context: creation }],
     });
-    this.#open.set(send, { span, startedAtMs: performance.now() });
+    this.#open.set(send, { span, operation, startedAtMs: performance.now() });
     if (creation === undefined) send.message = injectContext(send.message, trace.setSpan(context.active(), span));
   };
 
@@ -41,16 +43,12 @@ export class SendTelemetry {
     const send = published as SendDiagnostics;
     const open = this.#open.get(send);
     if (open === undefined) return;
-    const { span, startedAtMs } = open;
+    const { span, operation, startedAtMs } = open;
     if (send.messageId === undefined) recordFailure(span, send.error);
     else span.setAttribute("messaging.message.id", send.messageId.toString());
     span.end();
     const failure = send.messageId === undefined ? send : undefined;
     const wasSent = failure === undefined || send.wasSent === true;
-    this.#scope.metrics.sent(actorOf(send), performance.now() - startedAtMs, failure, wasSent);
+    this.#scope.metrics.sent(operation, performance.now() - startedAtMs, failure, wasSent);
   };
-}
-
-function actorOf({ topic, producerName, serviceUrl }: SendDiagnostics): Actor {
-  return { topic, clientId: producerName, serviceUrl };
 }
