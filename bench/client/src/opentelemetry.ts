@@ -1,0 +1,152 @@
+// Compares the CPU time of PulsarInstrumentation with that of a span, a histogram and a counter written by hand.
+import { parseArgs } from "node:util";
+import { type Attributes, context, metrics, propagation, ROOT_CONTEXT, trace } from "@opentelemetry/api";
+import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics";
+import { BatchSpanProcessor, NodeTracerProvider, SamplingDecision } from "@opentelemetry/sdk-trace-node";
+import { PulsarAdmin } from "@pulsewire/admin";
+import { type Message, type Producer, PulsarClient } from "@pulsewire/client";
+import { PulsarInstrumentation } from "@pulsewire/client/opentelemetry";
+import { Deferred } from "@pulsewire/protocol/internal";
+import { startBroker } from "./broker.ts";
+import { median, publishResults, ratiosOf, withSpread } from "./results.ts";
+import { deleteTopic } from "./rounds.ts";
+
+const { values: flags } = parseArgs({
+  options: { "service-url": { type: "string" }, "admin-url": { type: "string" }, write: { type: "boolean" } },
+});
+const MESSAGES = 10_000;
+const OPEN_SENDS = 1000;
+const ROUNDS = 7;
+const WARM_UP_ROUNDS = 1;
+const SIDES = ["off", "byHand", "instrumented"] as const;
+const value = Buffer.alloc(100, "x");
+const stored = `bench-opentelemetry-${Date.now()}`;
+
+class DiscardingReader extends MetricReader {
+  protected override async onShutdown(): Promise<void> {}
+  protected override async onForceFlush(): Promise<void> {}
+}
+
+let decision = SamplingDecision.RECORD_AND_SAMPLED;
+const spans = new BatchSpanProcessor(
+  { export: (_, done) => done({ code: 0 }), shutdown: async () => {} },
+  // A full queue would drop spans, which costs less than exporting them.
+  { maxQueueSize: MESSAGES },
+);
+new NodeTracerProvider({ sampler: { shouldSample: () => ({ decision }) }, spanProcessors: [spans] }).register();
+metrics.setGlobalMeterProvider(new MeterProvider({ readers: [new DiscardingReader()] }));
+const instrumentation = new PulsarInstrumentation({ enabled: false });
+
+const tracer = trace.getTracer("by-hand");
+const duration = metrics.getMeter("by-hand").createHistogram("duration");
+const count = metrics.getMeter("by-hand").createCounter("messages");
+const attributesOf = (operation: string): Attributes => ({
+  "messaging.system": "pulsar",
+  "messaging.destination.name": stored,
+  "messaging.operation.name": operation,
+  "messaging.operation.type": operation,
+});
+const [ofSend, ofProcess] = [attributesOf("send"), attributesOf("process")];
+
+async function sendByHand(producer: Producer<Uint8Array>): Promise<void> {
+  const startedMs = performance.now();
+  const span = tracer.startSpan("send", { attributes: ofSend });
+  const properties = {};
+  propagation.inject(trace.setSpan(context.active(), span), properties);
+  const messageId = await producer.send({ value, properties });
+  span.setAttribute("messaging.message.id", messageId.toString()).end();
+  duration.record((performance.now() - startedMs) / 1000, ofSend);
+  count.add(1, ofSend);
+}
+
+function processByHand(message: Message<unknown>, work: () => void): void {
+  const startedMs = performance.now();
+  const parent = propagation.extract(ROOT_CONTEXT, message.properties);
+  tracer.startActiveSpan("process", { attributes: ofProcess }, parent, (span) => {
+    work();
+    span.setAttribute("messaging.message.id", message.messageId.toString()).end();
+  });
+  duration.record((performance.now() - startedMs) / 1000, ofProcess);
+  count.add(1, ofProcess);
+}
+
+async function sendAll(send: () => Promise<unknown>): Promise<void> {
+  const caller = async (): Promise<void> => {
+    for (let sent = 0; sent < MESSAGES / OPEN_SENDS; sent++) await send();
+  };
+  await Promise.all(Array.from({ length: OPEN_SENDS }, caller));
+}
+
+/** Returns the CPU microseconds for each message, including the export of its span. */
+async function cpuOf(work: () => Promise<void>): Promise<number> {
+  const before = process.cpuUsage();
+  await work();
+  await spans.forceFlush();
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) / MESSAGES;
+}
+
+let subscriptions = 0;
+const fromStart = () =>
+  ({ topic: stored, subscription: `bench-${subscriptions++}`, subscriptionInitialPosition: "Earliest" }) as const;
+
+async function cpuOfWorker(client: PulsarClient, isByHand: boolean): Promise<number> {
+  const handled = new Deferred<void>();
+  let remaining = MESSAGES;
+  const work = (): void => (--remaining === 0 ? handled.resolve() : undefined);
+  const created = client.createWorker({
+    ...fromStart(),
+    handler: isByHand ? (_, { message }) => processByHand(message, work) : work,
+  });
+  const cpu = await cpuOf(() => created.then(() => handled.promise));
+  await (await created).close();
+  return cpu;
+}
+
+async function measure(client: PulsarClient): Promise<string> {
+  // This subscription retains the messages for every round.
+  await (await client.subscribe(fromStart())).close();
+  const filler = await client.createProducer({ topic: stored });
+  await sendAll(() => sendByHand(filler));
+  const producer = await client.createProducer({ topic: `${stored}-sends` });
+  const cases: Record<string, (isByHand: boolean) => Promise<number>> = {
+    send: (isByHand) => cpuOf(() => sendAll(isByHand ? () => sendByHand(producer) : () => producer.send({ value }))),
+    worker: (isByHand) => cpuOfWorker(client, isByHand),
+  };
+  const rows = [
+    "| Case | Spans | Off, CPU µs | By hand, CPU µs | Instrumented, CPU µs | To by hand |",
+    "| --- | --- | ---: | ---: | ---: | ---: |",
+  ];
+  for (const [name, run] of Object.entries(cases)) {
+    for (const isSampled of [true, false]) {
+      decision = isSampled ? SamplingDecision.RECORD_AND_SAMPLED : SamplingDecision.NOT_RECORD;
+      const cpu: Record<(typeof SIDES)[number], number[]> = { off: [], byHand: [], instrumented: [] };
+      for (let round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+        // Alternating spreads the cost of collecting the previous side's garbage.
+        for (const side of round % 2 === 0 ? SIDES : SIDES.toReversed()) {
+          if (side === "instrumented") instrumentation.enable();
+          const used = await run(side === "byHand");
+          instrumentation.disable();
+          if (round >= 0) cpu[side].push(used);
+        }
+      }
+      const medians = SIDES.map((side) => median(cpu[side]).toFixed(1));
+      const ratio = withSpread(ratiosOf(cpu.instrumented, cpu.byHand), 2);
+      rows.push(`| ${[name, isSampled ? "all sampled" : "none sampled", ...medians, ratio].join(" | ")} |`);
+    }
+  }
+  return rows.join("\n");
+}
+
+const broker = flags["service-url"] === undefined ? await startBroker() : undefined;
+try {
+  await using admin = new PulsarAdmin({ serviceUrl: broker?.adminUrl ?? flags["admin-url"] ?? "" });
+  const client = new PulsarClient({ serviceUrl: broker?.serviceUrl ?? flags["service-url"] ?? "" });
+  const table = await measure(client).finally(() => client.close());
+  // Each worker has left a retry topic.
+  const topics = (await admin.topics.getList("public/default")).filter((topic) => topic.includes(stored));
+  await Promise.all(topics.map((topic) => deleteTopic(admin, topic, { partitions: 0 })));
+  await publishResults(new URL("../README.md", import.meta.url), "opentelemetry", table, flags.write);
+} finally {
+  await broker?.close();
+}
