@@ -1,6 +1,6 @@
 import { ProtocolError } from "../errors.ts";
 import { asBuffer } from "../internal/as-buffer.ts";
-import { copyBytes, readUint32 } from "../protobuf/raw-bytes.ts";
+import { readUint32 } from "../protobuf/raw-bytes.ts";
 import { DEFAULT_MAX_MESSAGE_SIZE_BYTES, FRAME_OVERHEAD_BYTES } from "./limits.ts";
 
 const EMPTY: Buffer = Buffer.alloc(0);
@@ -9,6 +9,11 @@ const EMPTY: Buffer = Buffer.alloc(0);
  * arrives, so a peer cannot reserve memory just by declaring a large frame.
  */
 const INITIAL_BUFFER_BYTES = 64 * 1024;
+/**
+ * Consecutive frames up to this size share one copy, because a copy's cost hardly depends on its size. A retained frame
+ * keeps no more alive than Node's buffer pool would.
+ */
+const SHARED_COPY_BYTES = 4000;
 
 /**
  * The offsets of a frame's parts. The decoder reuses this object, so it is valid only during the callback.
@@ -100,10 +105,17 @@ export class FrameDecoder {
 
   #decode(chunk: Buffer, onFrame: (frame: FrameView) => void): void {
     let pos = this.#partial !== undefined || this.#headBytes > 0 ? this.#resume(chunk, onFrame) : 0;
+    let copy = EMPTY;
+    let copyStart = 0;
     while (chunk.length - pos >= 8) {
       const total = this.#checkedTotal(readUint32(chunk, pos), readUint32(chunk, pos + 4), pos);
       if (chunk.length - pos < total) break;
-      this.#emit(chunk, pos, pos + total, this.#reusesChunks, onFrame);
+      if (this.#reusesChunks && pos >= copyStart + copy.length && 8 + readUint32(chunk, pos + 4) < total) {
+        copy = copyFrames(chunk, pos, pos + total);
+        copyStart = pos;
+      }
+      if (pos < copyStart + copy.length) this.#emit(copy, pos - copyStart, total, onFrame);
+      else this.#emit(chunk, pos, total, onFrame);
       pos += total;
     }
     if (pos < chunk.length) this.#keep(chunk, pos);
@@ -129,7 +141,7 @@ export class FrameDecoder {
     this.#partialBytes += taken;
     if (this.#partialBytes === total) {
       this.#partial = undefined;
-      this.#emit(frame, 0, frame.length, false, onFrame);
+      this.#emit(frame, 0, frame.length, onFrame);
     }
     return pos + taken;
   }
@@ -190,20 +202,26 @@ export class FrameDecoder {
     return totalSize + 4;
   }
 
-  #emit(buffer: Buffer, start: number, end: number, copy: boolean, onFrame: (frame: FrameView) => void): void {
-    const commandSize = readUint32(buffer, start + 4);
+  #emit(buffer: Buffer, start: number, length: number, onFrame: (frame: FrameView) => void): void {
     const view = this.#view;
-    if (copy && start + 8 + commandSize < end) {
-      view.buffer = Buffer.allocUnsafe(end - start);
-      copyBytes(buffer, start, end, view.buffer, 0);
-      view.commandStart = 8;
-      view.end = end - start;
-    } else {
-      view.buffer = buffer;
-      view.commandStart = start + 8;
-      view.end = end;
-    }
-    view.commandEnd = view.commandStart + commandSize;
+    view.buffer = buffer;
+    view.commandStart = start + 8;
+    view.commandEnd = start + 8 + readUint32(buffer, start + 4);
+    view.end = start + length;
     onFrame(view);
   }
+}
+
+/** Copies the frame at `start`, and the whole frames after it that fit. The caller validates their sizes later. */
+function copyFrames(chunk: Buffer, start: number, firstEnd: number): Buffer {
+  const limit = Math.min(chunk.length, start + SHARED_COPY_BYTES);
+  let end = firstEnd;
+  while (end + 8 <= limit) {
+    const next = end + 4 + readUint32(chunk, end);
+    if (next > limit) break;
+    end = next;
+  }
+  const copy = Buffer.allocUnsafe(end - start);
+  copy.set(chunk.subarray(start, end));
+  return copy;
 }

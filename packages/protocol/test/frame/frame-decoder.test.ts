@@ -112,6 +112,21 @@ it("copies frames with a payload when chunks are reused", () => {
   expect(kept.toString()).toBe("PAYLOA");
 });
 
+it("copies neighbouring small frames together, without the bytes of an incomplete or large one", () => {
+  const payloads = [10, 0, 20, 5000, 30, 40, 50].map((length, index) => Buffer.alloc(length, index + 1));
+  const frames = payloads.map((payload) => Buffer.concat([sizes(6 + payload.length, 2), Buffer.from("ab"), payload]));
+  const chunk = Buffer.concat(frames).subarray(0, -1);
+  const kept: Buffer[] = [];
+  const copies = new Set<Buffer>();
+  new FrameDecoder({ reusesChunks: true }).decode(chunk, ({ buffer, commandEnd, end }) => {
+    kept.push(buffer.subarray(commandEnd, end));
+    copies.add(buffer);
+  });
+  chunk.fill(0);
+  expect(kept).toEqual(payloads.slice(0, -1));
+  expect(Array.from(copies, ({ length }) => length)).toEqual([60, 5010, 90]);
+});
+
 it("stays within the frame limit and throws only ProtocolError for any input", () => {
   const limit = 2000 + FRAME_OVERHEAD_BYTES;
   // Bias the input towards sizes near the limit.
