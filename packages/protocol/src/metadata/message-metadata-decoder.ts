@@ -2,10 +2,8 @@ import type { EncryptionKeys, KeyValue, MessageMetadata } from "../gen/pulsar-ap
 import type { Int64 } from "../int64/int64.ts";
 import { missingField, ProtoReader } from "../protobuf/proto-reader.ts";
 import { readKeyValue } from "./key-values.ts";
-import { readRepeatedText } from "./repeated-text.ts";
 
 const reader = new ProtoReader();
-const readProducerName = readRepeatedText();
 
 type Mutable<T> = { -readonly [K in keyof T]-?: T[K] };
 
@@ -60,7 +58,7 @@ export function decodeMessageMetadata(buffer: Uint8Array, start = 0, end: number
     const tag = reader.tag();
     switch (tag) {
       case 0x0a:
-        metadata.producerName = readProducerName(reader);
+        metadata.producerName = reader.name();
         seen |= 2;
         break;
       case 0x10:

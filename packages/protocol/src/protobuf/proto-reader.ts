@@ -114,7 +114,7 @@ export class ProtoReader {
     return value;
   }
 
-  /** Like {@link string}, but faster for text that recurs as an object's key. */
+  /** Like {@link string}, but faster for text that recurs. */
   name(): string {
     const end = this.fieldEnd();
     const value = readName(this.buffer, this.pos, end);

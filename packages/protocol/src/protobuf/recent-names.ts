@@ -4,8 +4,8 @@ const MAX_NAME_BYTES = 64;
 const names: string[] = Array.from({ length: SLOTS }, () => "");
 
 /**
- * Decodes a property's name, and returns the same string as before if the name is a recent one. V8 must look up each
- * new string before it can be an object's key, which costs more than decoding it.
+ * Decodes the name of a property or producer, and returns the same string as before if the name is a recent one. That
+ * saves a native call, and the lookup that V8 needs before a new string can be an object's key.
  */
 export function readName(buffer: Buffer, start: number, end: number): string {
   const length = end - start;

@@ -76,4 +76,12 @@ describe("an entry", () => {
     expect(decodeEntry(plain).brokerEntryMetadata).toBeUndefined();
     expect(decodeEntry(enriched)).toMatchObject({ ...decodeEntry(plain), brokerEntryMetadata: added });
   });
+
+  it("skips an unknown field of the broker entry metadata, and rejects a truncated one", () => {
+    const entry = entryOf(encodeSendFrame(send, metadata, Buffer.from("payload")));
+    const message = { consumerId: 4, messageId: { ledgerId: 5, entryId: 6 } };
+    const decode = (hex: string) => decodeEntry(entryOf(encodeMessageFrame(message, entry, Buffer.from(hex, "hex"))));
+    expect(decode("1a0208011009").brokerEntryMetadata).toEqual({ index: 9 });
+    expect(catchProtocolError(() => decode("0880")).code).toBe("INVALID_PROTOBUF");
+  });
 });
