@@ -1,5 +1,5 @@
 import type { MessageMetadata, SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
-import { Backoff } from "@pulsewire/protocol/internal";
+import { asBuffer, Backoff } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import { PulsarError, SchemaSerializationError } from "../errors.ts";
 import { reportIfRefused } from "../faults/background-faults.ts";
@@ -69,7 +69,7 @@ export class WriterSchemas<T> {
     // The topic's latest schema says nothing about such a message: its producer may have had none.
     if (version === undefined || version.length === 0) return undefined;
     if (version.length > MAX_VERSION_BYTES) return this.of(version.subarray(0, MAX_VERSION_BYTES));
-    const key = Buffer.from(version).toString("latin1");
+    const key = asBuffer(version).toString("latin1");
     let known = this.#versions.get(key);
     if (known === undefined) {
       // Copied because a view would keep the whole entry in memory.

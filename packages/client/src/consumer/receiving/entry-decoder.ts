@@ -15,6 +15,7 @@ import { asBuffer, checkDecodedSize, HEAP_BYTES, maxDecodedBytes } from "@pulsew
 import { expectedSizeOf } from "../../compression/expected-size.ts";
 import { largePayloads } from "../../compression/off-thread.ts";
 import { ResumableDecompression } from "../../compression/resumable-decompression.ts";
+import type { WriterSchema } from "../../schema/writer-schemas.ts";
 import { EntryDecryption } from "../../security/crypto/entry-decryption.ts";
 import { sleep } from "../../util/sleep.ts";
 import { AckSetCheck, type AckSetUse } from "../acknowledgement/ack-set-check.ts";
@@ -114,8 +115,8 @@ export class EntryDecoder<T> {
       const ackSetUse = this.#ackSetUseOf(frame, entry.metadata);
       if (typeof ackSetUse !== "string") return ackSetUse;
       // `message.value` is synchronous, so the writer schema must be loaded before delivery.
-      const loading = source.writers?.ofEntry(entry.metadata)?.loading;
-      if (loading !== undefined) return loading;
+      const writer = source.writers?.ofEntry(entry.metadata);
+      if (writer?.loading !== undefined) return writer.loading;
       const { encryptionKeys } = entry.metadata;
       if (encryptionKeys !== undefined && encryptionKeys.length > 0) {
         const opened = this.decryption.open(entry, encryptionKeys);
@@ -158,7 +159,7 @@ export class EntryDecoder<T> {
         this.#partition.options.memoryAccount?.waitsFor?.(decompressing);
         return decompressing;
       }
-      this.#decodePayload(frame, entry, codec, filter, whole === undefined ? permits : 1, ackSetUse, whole);
+      this.#decodePayload(frame, entry, codec, filter, whole === undefined ? permits : 1, ackSetUse, writer, whole);
     } catch (error) {
       return this.#rejected.onError(frame, error, entry, whole);
     }
@@ -242,6 +243,7 @@ export class EntryDecoder<T> {
     filter: StartFilter | undefined,
     permits: number,
     ackSetUse: AckSetUse,
+    writer: WriterSchema<T> | undefined,
     collected?: CollectedMessage,
   ): void {
     const { source, acknowledgesSkipped } = this.#partition;
@@ -275,7 +277,7 @@ export class EntryDecoder<T> {
       metadata,
       brokerEntryMetadata: entry.brokerEntryMetadata,
       payload: asBuffer(large?.payload ?? decompressPayload(codec, entry.payload, size, maxSize)),
-      writer: source.writers?.ofEntry(metadata),
+      writer,
       chunks,
       batchAcks: undefined,
     };
