@@ -233,7 +233,7 @@ export class HeldMessages {
 function isComplete(entry: HeldEntry): boolean {
   if (entry.jobs.length > 0) return false;
   const { incoming, taking } = entry.partition;
-  const next = taking?.entry === entry ? incoming.peek() : undefined;
+  const next = entry.batchSize > 1 && taking?.entry === entry ? incoming.peek() : undefined;
   return (
     entry.isRevoked ||
     (entry.blockers + entry.unsettled === 0 && (next === undefined || receivedEntryOf(next) !== taking?.received))
