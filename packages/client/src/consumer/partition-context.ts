@@ -5,6 +5,7 @@ import { clusterIdOf } from "../connection/cluster-id.ts";
 import type { Connection, RequestOptions } from "../connection/connection.ts";
 import { NotConnectedError, type PulsarError, type PulsarErrorContext, TimeoutError } from "../errors.ts";
 import type { Message } from "../message.ts";
+import { decodesText } from "../schema/decodes-text.ts";
 import { createWriterSchemas } from "../schema/writer-schemas.ts";
 import { Session } from "../session/session.ts";
 import type { Attachment } from "../session/session-types.ts";
@@ -105,6 +106,7 @@ export class PartitionContext<T> {
       writers,
       positionEpoch: { clusterEpoch: context.clusterEpoch?.() },
       copiesData: isHandled,
+      decodesText: decodesText(schema),
       restore: isHandled && isRetryPartition(options) ? restore : undefined,
     };
     this.emitter = emitter;

@@ -32,6 +32,8 @@ export interface EntrySource<T> {
   positionEpoch: { readonly clusterEpoch?: number | undefined };
   /** Gives the application a copy of each payload, so that a retry or dead letter has the bytes as they were sent. */
   readonly copiesData: boolean;
+  /** Whether the schema decodes a payload as text, and so needs no copy of it. */
+  readonly decodesText: boolean;
   /** Set on a handler's retry topic. Returns a copy as it was first published. */
   readonly restore?: (<V>(copy: ReceivedMessage<V>) => Message<V>) | undefined;
 }
@@ -230,7 +232,7 @@ export class ReceivedMessage<T> implements Message<T> {
 
   get data(): Buffer {
     const { payload, source } = this.#entry;
-    if (!source.copiesData) return payload.subarray(this.#start, this.#end);
+    if (!source.copiesData) return this.#view;
     if (this.#data === undefined) {
       this.#data = Buffer.allocUnsafe(this.size);
       payload.copy(this.#data, 0, this.#start, this.#end);
@@ -325,16 +327,19 @@ export class ReceivedMessage<T> implements Message<T> {
     return this.#metadata;
   }
 
+  get #view(): Buffer {
+    const { payload } = this.#entry;
+    return this.size === payload.length ? payload : payload.subarray(this.#start, this.#end);
+  }
+
   #decode(): T | null {
-    const { source, writer, payload } = this.#entry;
+    const { source, writer } = this.#entry;
     try {
       const decoder = writer === undefined ? source.schema : writer.decoder;
       if (decoder.join !== undefined && (this.hasKey || !this.isNull)) {
         return decoder.join({ key: this.keyBytes ?? null, value: this.isNull ? null : this.data });
       }
-      // Text keeps no reference to its bytes, so it needs no copy.
-      const isText = source.schema.info?.type === "JSON" || source.schema.info?.type === "STRING";
-      return this.isNull ? null : decoder.decode(isText ? payload.subarray(this.#start, this.#end) : this.data);
+      return this.isNull ? null : decoder.decode(source.decodesText ? this.#view : this.data);
     } catch (cause) {
       const message = `failed to decode message ${this.messageId.toString()} with the schema: ${reasonOf(cause)}`;
       throw new SchemaSerializationError(message, { topic: source.topic, cause });

@@ -8,6 +8,10 @@ export function markPlainJson(schema: Methods): void {
   for (const method of [schema.encode, schema.decode]) Object.assign(method, { [PLAIN_JSON]: true });
 }
 
-export function isPlainJson({ encode, decode }: Methods): boolean {
-  return PLAIN_JSON in encode || PLAIN_JSON in decode;
+export function isPlainJson(schema: Methods): boolean {
+  return PLAIN_JSON in schema.encode || decodesPlainJson(schema);
+}
+
+export function decodesPlainJson({ decode }: Methods): boolean {
+  return PLAIN_JSON in decode;
 }
