@@ -1,6 +1,7 @@
-import { type DefinitionParts, fullName, withoutDomain } from "@pulsewire/protocol/internal";
+import { type DefinitionParts, fullName, isScalable, withoutDomain } from "@pulsewire/protocol/internal";
 import type { ConsumerSettings } from "../../consumer/options/consumer-options.ts";
-import { namesOf, readTopicSelection } from "../../consumer/options/topic-selection.ts";
+import { namesOf, readTopicSelection, type TopicSelection } from "../../consumer/options/topic-selection.ts";
+import { isOrdered } from "../../consumer/subscription/subscribe-command.ts";
 import { keyGroupsOn } from "../../key-groups.ts";
 import type { Message } from "../../message.ts";
 import { OptionReader } from "../../options/option-reader.ts";
@@ -89,17 +90,29 @@ export function canReturnMessages({ options, consumer, readsNonPersistent }: Han
 }
 
 /**
- * Whether the receiver queue may grow past its default size. Its messages must be able to go back to the broker, or
- * else a handler that slows down would keep them from other instances.
+ * Whether the receiver queue may grow past its default size. A handler that slows down must not keep its messages from
+ * other instances, so they must be able to go back to the broker, or be of no use to another instance.
  */
 export function mayGrowQueue(plan: HandlingPlan): boolean {
   const { receiverQueueSize, maxTotalReceiverQueueSizeAcrossPartitions: total } = plan.consumer;
-  return canReturnPrefetch(plan) && (receiverQueueSize ?? total) === undefined;
+  if ((receiverQueueSize ?? total) !== undefined) return false;
+  // A worker rereads what exceeds its byte limit, which a compacted or non-persistent topic does not allow.
+  const canReread = !plan.readsNonPersistent && plan.consumer.readCompacted !== true;
+  return canReturnPrefetch(plan) || (canReread && isOnlyReceiver(plan));
+}
+
+/** Whether each partition sends to only one instance. Several can share a segment of a scalable topic. */
+function isOnlyReceiver({ options, consumer }: HandlingPlan): boolean {
+  return isOrdered(options.subscriptionType) && !namesOf(selectionOf(consumer)).some(isScalable);
+}
+
+function selectionOf(consumer: HandlingPlan["consumer"]): TopicSelection {
+  return readTopicSelection(new OptionReader("consumer options", consumer));
 }
 
 /** Divides `concurrency` among the topics. A pattern or family can have any number of them, so each gets one slot. */
 export function slotsPerTopicOf({ consumer, isFamily, options: { concurrency } }: HandlingPlan): number {
-  const selection = readTopicSelection(new OptionReader("consumer options", consumer));
+  const selection = selectionOf(consumer);
   return selection.kind === "pattern" || isFamily ? 1 : concurrency / Math.max(1, namesOf(selection).length);
 }
 
@@ -108,7 +121,7 @@ export function slotsPerTopicOf({ consumer, isFamily, options: { concurrency } }
  * does not match it.
  */
 export function crashTopicOf({ consumer, options }: HandlingPlan): string {
-  const selection = readTopicSelection(new OptionReader("consumer options", consumer));
+  const selection = selectionOf(consumer);
   const nameIn = (namespace: string): string =>
     `persistent://${namespace}/${CRASH_TOPIC_PREFIX}${options.subscription}`;
   if (selection.kind === "pattern") return nameIn(selection.pattern.namespace);

@@ -1,5 +1,6 @@
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect, it } from "vitest";
+import { type HandlingPlan, mayGrowQueue } from "../../../src/handling/plan/handling-plan.ts";
 import { batch, chunk, single, texts } from "../../consumer/entries.ts";
 import { start } from "../../worker/worker-fixture.ts";
 
@@ -8,12 +9,29 @@ it.each([
   ["a whole queue while the backlog lasts", 45, 1000, { ordering: "key" }],
   ["a whole queue of the size that is set", 45, 500, { consumer: { receiverQueueSize: 500 } }],
   ["more permits with the default queue", 47, 8000, {}],
+  ["more permits on a Failover subscription", 47, 8000, { ordering: "topic" }],
+  ["more permits on an Exclusive subscription", 47, 8000, { ordering: "topic", subscriptionType: "Exclusive" }],
+  ["no more permits with readCompacted", 47, 1000, { ordering: "topic", consumer: { readCompacted: true } }],
+  ["no more permits than are set", 47, 1000, { ordering: "topic", consumer: { receiverQueueSize: 1000 } }],
 ] as const)("a fast worker grants %s", async (_, rounds, expected, options) => {
   expect(await mostPermits(options, rounds, 10)).toBe(expected);
 });
 
 it.each([
-  [false, 1000],
+  ["persistent", true],
+  ["non-persistent", false],
+  ["topic", false],
+])("whether the queue of a Failover worker on a %s:// topic may grow is %s", (domain, expected) => {
+  const plan = {
+    options: { subscriptionType: "Failover" },
+    consumer: { topic: `${domain}://public/default/t` },
+    readsNonPersistent: domain === "non-persistent",
+  };
+  expect(mayGrowQueue(plan as unknown as HandlingPlan)).toBe(expected);
+});
+
+it.each([
+  [false, 8000],
   [true, 64],
 ])("a worker 100 ms away, with readCompacted %s, grants %i permits", async (readCompacted, expected) => {
   expect(await mostPermits({ ordering: "topic", consumer: { readCompacted } }, 18, 100)).toBe(expected);
