@@ -44,8 +44,9 @@ export async function createConsumer<T>(
   );
   const taker = takerOf(options.messageListener);
   if (taker?.leftovers === undefined || options.subscriptionMode !== "Durable") return consumer;
+  const prefetchBudget = consumer instanceof TopicsConsumer ? consumer.attachments.prefetchBudget : undefined;
   const subscribe = (own: ResolvedConsumerOptions<T>, ownSignal: AbortSignal): Promise<TopicsConsumer<T>> =>
-    createTopicsConsumer(own, [own.topic], context, ownSignal);
+    createTopicsConsumer({ ...own, prefetchBudget }, [own.topic], context, ownSignal);
   consumer.closeWith(new LeftoverRetries({ consumer, options, context, taker, leftovers: taker.leftovers, subscribe }));
   return consumer;
 }

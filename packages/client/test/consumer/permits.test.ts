@@ -52,7 +52,7 @@ describe("Permits", () => {
       receiverQueueSize: 1000,
       receiverQueueSizeBytes,
       autoScaledReceiverQueueSizeEnabled: true,
-      prefetchBudget: new PrefetchBudget(2 ** 26),
+      prefetchBudget: new PrefetchBudget(2 ** 26, () => 4),
     };
     const none = () => 0;
     const grow = (): number => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Permits } from "../../src/consumer/receiving/permits.ts";
-import { PrefetchBudget } from "../../src/consumer/receiving/prefetch-budget.ts";
+import { PrefetchBudget, PrefetchShare } from "../../src/consumer/receiving/prefetch-budget.ts";
 import { FakeConsumerBroker, takeAll } from "./consumer-fixture.ts";
 import { batch, single, texts } from "./entries.ts";
 
@@ -64,13 +64,31 @@ describe("receiverQueueSizeBytes", () => {
   });
 
   it("gives a queue what the others leave, and at least a quarter of an equal share", () => {
-    const [budget, idle, busy] = [new PrefetchBudget(800), {}, {}];
-    budget.reserve(busy, 10);
+    const budget = new PrefetchBudget(800, () => 2);
+    const [idle, busy] = [new PrefetchShare(budget), new PrefetchShare(budget)];
+    busy.setReserved(10);
     const available = [50, 800, 0].map((bytes) => {
-      budget.reserve(idle, bytes);
-      return budget.availableTo(busy);
+      idle.setReserved(bytes);
+      return busy.onDemandBytes;
     });
     expect(available).toEqual([750, 100, 800]);
+  });
+
+  it("gives a busy queue the room of another's permits, but not that of its messages", () => {
+    const budget = new PrefetchBudget(800, () => 2);
+    const [other, busy] = [new PrefetchShare(budget), new PrefetchShare(budget)];
+    other.setReserved(800);
+    busy.setReserved(10);
+    busy.onEntry(1_000_000, 1);
+    const available = [0, 500, 800].map((bytes) => {
+      other.setQueued(bytes);
+      return [busy.fixedBytes, busy.onDemandBytes];
+    });
+    expect(available).toEqual([
+      [600, 400],
+      [300, 300],
+      [100, 100],
+    ]);
   });
 });
 

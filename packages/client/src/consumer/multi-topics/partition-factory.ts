@@ -1,9 +1,10 @@
-import { parseMemberName } from "@pulsewire/protocol/internal";
+import { isNonPersistent, parseMemberName } from "@pulsewire/protocol/internal";
 import type { TopicPartition, TopicPartitions } from "../../topics/topic-partitions.ts";
 import { patternRetryTopic } from "../dead-letter/retry-topics.ts";
 import type { ResolvedConsumerOptions } from "../options/resolve-consumer-options.ts";
 import { PartitionConsumer } from "../partition-consumer.ts";
 import type { PartitionConsumerOptions } from "../partition-context.ts";
+import type { PrefetchBudget } from "../receiving/prefetch-budget.ts";
 import { familyPolicyOf } from "./family-topics.ts";
 
 /** Creates and opens partition consumers. Readers supply their own implementation. */
@@ -36,11 +37,14 @@ export function toPartitionOptions<T>(
   options: ResolvedConsumerOptions<T>,
   { topic: parent, count }: Pick<TopicPartitions, "topic" | "count">,
   { topic }: TopicPartition,
+  budget: PrefetchBudget,
 ): ResolvedConsumerOptions<T> {
   const { receiverQueueSize, receiverQueueSizeBytes, maxTotalReceiverQueueSizeAcrossPartitions: total } = options;
   const share = count === 0 ? receiverQueueSize : Math.max(1, Math.floor(total / count));
   const { deadLetterPolicy: policy, readsFamily, subscription } = options;
   const isFound = isDiscovered(options, parent) || options.javaRetryTopics?.includes(parent);
+  // A non-persistent topic drops the messages that have no permit, and a server's account divides its own limit.
+  const isExempt = isNonPersistent(topic) || options.memoryAccount !== undefined;
   return {
     ...options,
     topic,
@@ -49,6 +53,7 @@ export function toPartitionOptions<T>(
     // While one partition waits for the broker, the others keep the application busy.
     growsReceiverQueue: false,
     receiverQueueSizeBytes: Math.ceil(receiverQueueSizeBytes / Math.max(1, count)),
+    prefetchBudget: isExempt && !options.autoScaledReceiverQueueSizeEnabled ? undefined : budget,
     partitionCount: Math.max(1, count),
     // The parent pauses and resumes its partitions.
     startPaused: false,

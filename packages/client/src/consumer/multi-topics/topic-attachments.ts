@@ -62,6 +62,7 @@ const FORWARDED = [
 export class TopicAttachments<T> {
   /** The discovered partitions that have failed, and that the next poll tries again. */
   readonly failures: Map<string, ConsumerEvents["topicFailed"]> = new Map();
+  readonly prefetchBudget: PrefetchBudget;
   readonly #options: TopicAttachmentsOptions<T>;
   /** Polls for new partitions, by topic. */
   readonly #polls: Map<string, PartitionUpdates> = new Map();
@@ -71,16 +72,14 @@ export class TopicAttachments<T> {
   readonly #ended: AbortController = new AbortController();
   /** Topics that share a signal also share its link to `#ended`, because an abort visits every link. */
   readonly #links: WeakMap<AbortSignal, AbortSignal> = new WeakMap();
-  readonly #prefetchBudget: PrefetchBudget | undefined;
   #isPaused: boolean;
   #hasStarted = false;
 
   constructor(options: TopicAttachmentsOptions<T>) {
     this.#options = options;
     this.#isPaused = options.options.startPaused;
-    const { autoScaledReceiverQueueSizeEnabled: isAutoScaled, receiverQueueSizeBytes } = options.options;
-    // A queue of a fixed size keeps all its permits while idle, so idle topics would use up a shared limit.
-    this.#prefetchBudget = isAutoScaled ? new PrefetchBudget(receiverQueueSizeBytes) : undefined;
+    const { prefetchBudget, receiverQueueSizeBytes } = options.options;
+    this.prefetchBudget = prefetchBudget ?? new PrefetchBudget(receiverQueueSizeBytes, () => options.set.size);
     // Each subscribing partition adds a listener, so a high count is not a leak.
     setMaxListeners(0, this.#ended.signal);
   }
@@ -379,10 +378,7 @@ export class TopicAttachments<T> {
     const { options, context, owner, queue, emit, onChange } = this.#options;
     const consumer: PartitionConsumer<T> = factory.create(
       {
-        options: {
-          ...toPartitionOptions(options, addition, partition),
-          prefetchBudget: this.#prefetchBudget,
-        },
+        options: toPartitionOptions(options, addition, partition, this.prefetchBudget),
         context,
         partitionIndex: partition.partitionIndex,
         owner,

@@ -57,7 +57,7 @@ interface Computed {
   readonly growsReceiverQueue?: boolean | undefined;
   /** Set on a partition: how many its topic had when it was subscribed to. */
   readonly partitionCount?: number | undefined;
-  /** Set on the partitions of a consumer with auto-scaled queues. */
+  /** Set on the partitions that share a consumer's byte limit, and on the extra consumer of a leftover retry topic. */
   readonly prefetchBudget?: PrefetchBudget | undefined;
   /** Set if a server consumes for one of its callers. */
   readonly memoryAccount?: MemoryAccount | undefined;

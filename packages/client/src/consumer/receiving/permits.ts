@@ -7,6 +7,7 @@ import {
   verifyChecksum,
 } from "@pulsewire/protocol";
 import type { Clock } from "@pulsewire/protocol/internal";
+import { MESSAGE_OVERHEAD_BYTES, PrefetchShare } from "./prefetch-budget.ts";
 import { type QueueLimits, QueueSize, type WorkerQueue } from "./queue-size.ts";
 
 /** Smoothing factor applied per entry when the size estimate falls. Increases apply immediately. */
@@ -14,6 +15,12 @@ const SMOOTHING_FACTOR = 1 / 8;
 
 /** The share of `receiverQueueSizeBytes` that a grown queue may fill. Permits cannot be taken back if sizes rise. */
 const GROWN_BYTES_SHARE = 1 / 8;
+
+/**
+ * A queue with only a part of the limit assumes this much of the largest size until its first message. It would
+ * otherwise start with very few permits, and Apache Pulsar reads past delayed messages in steps of them.
+ */
+const FIRST_SIZE_SHARE = 1 / 4;
 
 /** A smaller frame is not worth a second read, so a worker keeps it. Its queue grows only as far as such frames fit. */
 export const MIN_EVICTED_BYTES = 4096;
@@ -33,7 +40,11 @@ export const MIN_EVICTED_BYTES = 4096;
 export class Permits {
   /** A server's limit for this queue. */
   memory: { readonly prefetchBytes: number } | undefined;
+  /** Set on a retry topic, whose queued bytes include the retries that are not due. */
+  holdsEarlyRetries = false;
   readonly #options: QueueLimits;
+  /** Undefined if the queue has its limit to itself. */
+  readonly #share: PrefetchShare | undefined;
   readonly #wanted: QueueSize;
   readonly #queuedBytes: () => number;
   readonly #isWorker: boolean;
@@ -41,6 +52,8 @@ export class Permits {
   #messageBytes = 0;
   #largestMessageBytes = 0;
   #hasSeenMessage = false;
+  #hasSeenChunk = false;
+  #isDetached = false;
   #queueSize: number;
   #threshold: number;
   /** Negative for a zero-size queue while the broker holds permits for pending receives. */
@@ -54,6 +67,7 @@ export class Permits {
     worker?: WorkerQueue,
   ) {
     this.#options = options;
+    this.#share = options.prefetchBudget && new PrefetchShare(options.prefetchBudget);
     this.#wanted = new QueueSize(options, clock, worker);
     this.#queuedBytes = queuedBytes;
     this.#isWorker = worker !== undefined;
@@ -65,7 +79,7 @@ export class Permits {
   get targetSize(): number {
     const { receiverQueueSize, receiverQueueSizeBytes } = this.#options;
     const { limitBytes } = this;
-    const fitting = Math.max(1, limitBytes / this.#messageBytes);
+    const fitting = Math.max(1, this.#fittingIn(limitBytes));
     const grown = Math.min(
       (receiverQueueSizeBytes * GROWN_BYTES_SHARE) / this.#largestMessageBytes,
       this.#isWorker ? limitBytes / MIN_EVICTED_BYTES : Number.POSITIVE_INFINITY,
@@ -74,9 +88,27 @@ export class Permits {
   }
 
   get limitBytes(): number {
-    const { receiverQueueSizeBytes, prefetchBudget } = this.#options;
-    const limit = Math.min(receiverQueueSizeBytes, this.memory?.prefetchBytes ?? receiverQueueSizeBytes);
-    return Math.min(limit, prefetchBudget?.availableTo(this) ?? limit);
+    const share = this.#share;
+    if (share === undefined) return this.#ownLimitBytes;
+    if (this.#options.autoScaledReceiverQueueSizeEnabled) return Math.min(this.#ownLimitBytes, share.onDemandBytes);
+    // Apache Pulsar's Shared dispatcher stalls on chunks if its consumers have only a few permits.
+    return Math.min(this.#ownLimitBytes, Math.max(share.fixedBytes, this.#hasSeenChunk ? share.onDemandBytes : 0));
+  }
+
+  get #ownLimitBytes(): number {
+    const { receiverQueueSizeBytes } = this.#options;
+    return Math.min(receiverQueueSizeBytes, this.memory?.prefetchBytes ?? receiverQueueSizeBytes);
+  }
+
+  get #hasFixedShare(): boolean {
+    return this.#share !== undefined && !this.#options.autoScaledReceiverQueueSizeEnabled;
+  }
+
+  #fittingIn(limitBytes: number): number {
+    const bytes = this.#messageBytes;
+    if (!this.#hasFixedShare) return limitBytes / bytes;
+    const assumedBytes = this.#hasSeenMessage ? bytes + MESSAGE_OVERHEAD_BYTES : bytes * FIRST_SIZE_SHARE;
+    return Math.min(this.#ownLimitBytes / bytes, limitBytes / assumedBytes);
   }
 
   /** Permits held by the broker or by queued messages. */
@@ -90,17 +122,20 @@ export class Permits {
   }
 
   onAttached(largestMessageBytes: number): void {
-    // A gateway session has a quarter of the default limit, and would otherwise start with only three permits.
-    if (!this.#hasSeenMessage) this.#messageBytes = largestMessageBytes / (this.memory === undefined ? 1 : 4);
+    if (this.#hasSeenMessage) return;
+    this.#messageBytes = largestMessageBytes * (this.memory === undefined ? 1 : FIRST_SIZE_SHARE);
   }
 
   onDetached(): void {
-    this.#options.prefetchBudget?.reserve(this, 0);
+    this.#isDetached = true;
+    this.#share?.setQueued(0);
+    this.#share?.setReserved(0);
   }
 
   /** @param isLast whether this entry used the broker's last permit */
   onEntry(bytes: number, messages: number, isLast: boolean): void {
     this.#wanted.onReceived(messages, isLast);
+    this.#share?.onEntry(bytes, messages);
     const size = bytes / messages;
     this.#largestMessageBytes = Math.max(this.#largestMessageBytes, size);
     const isLarger = size >= this.#messageBytes || !this.#hasSeenMessage;
@@ -110,6 +145,7 @@ export class Permits {
 
   /** Call before {@link resize}. */
   onChunk(): void {
+    this.#hasSeenChunk = true;
     this.#wanted.onChunk();
   }
 
@@ -138,10 +174,11 @@ export class Permits {
     this.#returned += change;
     this.#queueSize = queueSize;
     this.#threshold = Math.max(1, queueSize >> 1);
-    if (this.#hasSeenMessage) {
+    if (this.#share !== undefined && this.#hasSeenMessage && !this.#isDetached) {
+      const queuedBytes = this.#queuedBytes();
       const grownBytes = queueSize > this.#options.receiverQueueSize ? queueSize * MIN_EVICTED_BYTES : 0;
-      const bytes = Math.max(this.#queuedBytes(), Math.ceil(queueSize * this.#messageBytes), grownBytes);
-      this.#options.prefetchBudget?.reserve(this, bytes);
+      this.#share.setQueued(queuedBytes);
+      this.#share.setReserved(Math.max(queuedBytes, Math.ceil(queueSize * this.#messageBytes), grownBytes));
     }
     return change !== 0;
   }
@@ -153,6 +190,7 @@ export class Permits {
    * @param kept number of queued messages that still hold a permit
    */
   restart(waiting = 0, kept = 0): number {
+    this.#isDetached = false;
     this.#applySize();
     this.#returned = this.#queueSize - kept;
     if (this.#queueSize === 0) return this.#demand(waiting);
@@ -161,6 +199,7 @@ export class Permits {
 
   release(count: number, waiting = 0): number {
     this.#returned += count;
+    this.#share?.setQueued(this.#queuedBytes());
     return this.#queueSize === 0 ? this.#demand(waiting) : this.#grant();
   }
 
@@ -185,11 +224,16 @@ export class Permits {
 
   resume(waiting = 0): number {
     this.#isPaused = false;
+    // A consumer starts paused, and has added its other queues since.
+    if (this.#share !== undefined) this.#applySize();
     return this.#queueSize === 0 ? this.#demand(waiting) : this.#grant();
   }
 
   #grant(): number {
-    if (this.#returned < this.#threshold || this.#isPaused || this.#queuedBytes() > this.limitBytes) return 0;
+    if (this.#returned < this.#threshold || this.#isPaused) return 0;
+    // Early retries can wait for hours. A share that is small for a moment must not hold up the later ones that long.
+    const limitBytes = this.holdsEarlyRetries && this.#hasFixedShare ? this.#ownLimitBytes : this.limitBytes;
+    if (this.#queuedBytes() > limitBytes) return 0;
     if (this.#wanted.onFlow()) this.#applySize();
     const granted = Math.max(0, this.#returned);
     this.#returned -= granted;

@@ -1,29 +1,100 @@
-/** The part of an equal share that a queue always gets, because an idle queue cannot give its permits back. */
+/** The part of an equal share that a queue gets whatever the others hold, so that none can stop another. */
 const GUARANTEED_SHARE = 1 / 4;
+/** The part of the limit that follows the traffic. Fixed queues divide the rest equally. */
+const EARNED_SHARE = 1 / 2;
+/** What a queue earns for each byte that it receives. It is small, because a burst leaves its last permits unused. */
+const EARNED_PER_BYTE = 1 / 16;
 
-/** Shares one byte limit among a consumer's receiver queues. A busy queue gets what the others do not use. */
+/** The objects of a queued message. Thousands of queues with tiny messages would otherwise fill the heap. */
+export const MESSAGE_OVERHEAD_BYTES = 1024;
+
+/**
+ * Divides a consumer's byte limit among its receiver queues, each of which has a {@link PrefetchShare}.
+ *
+ * Permits cannot be taken back, so an idle queue must not get many, and those that it has must not slow a busy one.
+ * A queue therefore earns room by receiving, and loses it as the others receive. No queue waits for another.
+ */
 export class PrefetchBudget {
-  readonly #limitBytes: number;
-  readonly #reserved: Map<object, number> = new Map();
-  #totalBytes = 0;
+  readonly limitBytes: number;
+  /** Returns the number of queues, including the disconnected ones. */
+  readonly countQueues: () => number;
+  /** The sums over all shares, which update them. */
+  readonly totals = { queuedBytes: 0, reservedBytes: 0, reservations: 0, creditedBytes: 0 };
 
-  constructor(limitBytes: number) {
-    this.#limitBytes = limitBytes;
+  constructor(limitBytes: number, countQueues: () => number) {
+    this.limitBytes = limitBytes;
+    this.countQueues = countQueues;
+  }
+}
+
+/** One receiver queue's part of a {@link PrefetchBudget}. */
+export class PrefetchShare {
+  readonly #budget: PrefetchBudget;
+  /** The most that all queues together can have earned. */
+  readonly #poolBytes: number;
+  #queuedBytes = 0;
+  #reservedBytes = 0;
+  #earnedBytes = 0;
+  /** The budget's `creditedBytes` when `#earnedBytes` was last right. */
+  #earnedAt = 0;
+
+  constructor(budget: PrefetchBudget) {
+    this.#budget = budget;
+    this.#poolBytes = budget.limitBytes * EARNED_SHARE;
   }
 
-  /** Returns the bytes that a queue may reserve in all. */
-  availableTo(queue: object): number {
-    const others = this.#totalBytes - (this.#reserved.get(queue) ?? 0);
+  /** The limit of a fixed queue, which takes all the permits that it may have even if it is idle. */
+  get fixedBytes(): number {
+    const { limitBytes, countQueues } = this.#budget;
+    const equalBytes = limitBytes / Math.max(1, countQueues());
+    const ownBytes = equalBytes * (1 - EARNED_SHARE) + this.#settleEarned();
+    return Math.max(equalBytes * GUARANTEED_SHARE, Math.min(ownBytes, this.#unusedBytes));
+  }
+
+  /** The limit of a queue that grows on demand. It may also have what the others have not reserved. */
+  get onDemandBytes(): number {
+    const { limitBytes, totals } = this.#budget;
     return Math.max(
-      this.#limitBytes - others,
-      (this.#limitBytes * GUARANTEED_SHARE) / Math.max(1, this.#reserved.size),
+      (limitBytes * GUARANTEED_SHARE) / Math.max(1, totals.reservations),
+      limitBytes - (totals.reservedBytes - this.#reservedBytes),
+      Math.min(this.#settleEarned(), this.#unusedBytes),
     );
   }
 
-  /** Replaces a queue's reservation. */
-  reserve(queue: object, bytes: number): void {
-    this.#totalBytes += bytes - (this.#reserved.get(queue) ?? 0);
-    if (bytes === 0) this.#reserved.delete(queue);
-    else this.#reserved.set(queue, bytes);
+  /** What the messages of the other queues leave. */
+  get #unusedBytes(): number {
+    const { limitBytes, totals } = this.#budget;
+    return limitBytes - (totals.queuedBytes - this.#queuedBytes);
+  }
+
+  onEntry(bytes: number, messages: number): void {
+    const { totals } = this.#budget;
+    const credit = (bytes + messages * MESSAGE_OVERHEAD_BYTES) * EARNED_PER_BYTE;
+    const othersBytes = this.#poolBytes - this.#settleEarned();
+    this.#earnedBytes = this.#poolBytes - othersBytes * Math.exp(-credit / this.#poolBytes);
+    totals.creditedBytes += credit;
+    this.#earnedAt = totals.creditedBytes;
+  }
+
+  setQueued(bytes: number): void {
+    this.#budget.totals.queuedBytes += bytes - this.#queuedBytes;
+    this.#queuedBytes = bytes;
+  }
+
+  /** @param bytes what the queue would hold if the broker used all its permits */
+  setReserved(bytes: number): void {
+    const { totals } = this.#budget;
+    totals.reservations += Math.sign(bytes) - Math.sign(this.#reservedBytes);
+    totals.reservedBytes += bytes - this.#reservedBytes;
+    this.#reservedBytes = bytes;
+  }
+
+  /** Deducts what the other queues have earned from this one, and returns the rest. No entry has to visit them all. */
+  #settleEarned(): number {
+    const { creditedBytes } = this.#budget.totals;
+    if (this.#earnedBytes > 0 && creditedBytes > this.#earnedAt)
+      this.#earnedBytes *= Math.exp((this.#earnedAt - creditedBytes) / this.#poolBytes);
+    this.#earnedAt = creditedBytes;
+    return this.#earnedBytes;
   }
 }

@@ -63,9 +63,9 @@ describe("multi-topic consumer", () => {
   it("splits the total queue size within each topic", async () => {
     const fixture = new TopicsFixture();
     fixture.partitions.set(full("b"), 2);
-    const options = { maxTotalReceiverQueueSizeAcrossPartitions: 30 };
+    const options = { receiverQueueSize: 100, maxTotalReceiverQueueSizeAcrossPartitions: 30 };
     await fixture.subscribeTopics(["a", "b"], options);
-    expect(fixture.of("a").flows).toEqual([1000]);
+    expect(fixture.of("a").flows).toEqual([100]);
     expect(fixture.of("b-partition-0").flows).toEqual([15]);
   });
 
