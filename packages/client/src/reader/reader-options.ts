@@ -74,7 +74,7 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   readonly subscriptionRolePrefix?: string | undefined;
   /** Number of messages to prefetch per partition. Default 1000, minimum 1. A batch may exceed it. */
   readonly receiverQueueSize?: number | undefined;
-  /** Approximate limit on prefetched bytes across a topic's partitions. Default 64 MiB, minimum 1. */
+  /** Approximate limit on prefetched bytes across all topics and partitions. Default 64 MiB, minimum 1. */
   readonly receiverQueueSizeBytes?: number | undefined;
   /** Whether to discover new partitions and read them from the start. Default true. */
   readonly autoUpdatePartitions?: boolean | undefined;

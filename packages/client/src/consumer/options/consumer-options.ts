@@ -112,17 +112,18 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
    * when the application takes a whole queue within 50 ms and has to wait for more. It stops at 8000 messages, or
    * when messages of the largest size seen would fill an eighth of `receiverQueueSizeBytes`. It does not grow on a
    * scalable topic, or with `retryEnable` or `autoScaledReceiverQueueSizeEnabled`. A size that you set never grows.
-   * The default of a fast worker or NestJS handler on a Shared subscription grows to the same limits, and only while
-   * `receiverQueueSizeBytes` has 4 KiB for each message.
+   * The default of a fast worker or NestJS handler grows to the same limits, and only while `receiverQueueSizeBytes` has
+   * 4 KiB for each message. It does not grow on a Key_Shared subscription, or with `readCompacted`.
    */
   readonly receiverQueueSize?: number | undefined;
   /**
-   * Approximate limit on prefetched bytes across a topic's partitions, estimated from recent message sizes. Default 64
-   * MiB, at least 1. With `autoScaledReceiverQueueSizeEnabled`, all topics share it, including the retry topic.
+   * Approximate limit on prefetched bytes across all topics and partitions, including the retry topic. It is estimated
+   * from recent message sizes. Default 64 MiB, at least 1. A busy topic gets more of it than an idle one, and each
+   * partition gets at least one message. Without auto-scaling, each non-persistent topic has this limit to itself.
    *
-   * When topics share it, each partition gets at least a quarter of an equal share, and at least one message. Permits
-   * count messages and cannot be taken back, so up to `receiverQueueSize` large messages per partition can follow a
-   * fast run of small ones. The consumer asks for no more until it is within the limit again.
+   * Permits count messages and cannot be taken back. So up to `receiverQueueSize` messages per partition can exceed the
+   * limit if they suddenly get larger, or if many topics that were each busy for long resume at once. The consumer asks
+   * for no more until it is within the limit again.
    */
   readonly receiverQueueSizeBytes?: number | undefined;
   /**
