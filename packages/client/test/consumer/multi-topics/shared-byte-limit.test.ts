@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import type { ConsumerOptions } from "../../../src/consumer/options/consumer-options.ts";
-import { takeAll } from "../consumer-fixture.ts";
 import { chunk, single } from "../entries.ts";
 import { full, TopicsFixture } from "./topics-fixture.ts";
 
@@ -58,7 +57,7 @@ describe.each([false, true])("the topics of a consumer, with auto-scaling %s,", 
     for (let round = 0; round < 3; round++) {
       expect(flood()).toBe(NAMES.length);
       consumer.pause();
-      await takeAll(consumer);
+      while (consumer.queuedMessages > 0) await consumer.receive();
       expect(flood()).toBe(0);
       consumer.resume();
     }
@@ -105,7 +104,7 @@ describe("fixed queues that share a byte limit", () => {
     const consumer = await fixture.subscribeTopics([...NAMES, live], { receiverQueueSizeBytes: LIMIT_BYTES });
     const connection = fixture.all.find(({ topic }) => topic === live)?.connection;
     for (let entry = 0; entry < 500; entry++) connection?.deliver(single(entry, "x"));
-    await takeAll(consumer);
+    while (consumer.queuedMessages > 0) await consumer.receive();
     expect(connection?.permits).toBe(1000);
   });
 
