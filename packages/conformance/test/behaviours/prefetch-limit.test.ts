@@ -26,6 +26,10 @@ interface Scene {
 const subscription = "s";
 const fixed = { autoScaledReceiverQueueSizeEnabled: false };
 
+async function callForEach(messages: AsyncIterable<unknown>, handler: () => void): Promise<void> {
+  for await (const _ of messages) handler();
+}
+
 const RECEIVERS: Readonly<Record<string, (scene: Scene) => Promise<unknown>>> = {
   "a listener with a pattern": ({ context, topicsPattern, handler }) =>
     context.connect().subscribe({ topicsPattern, subscription, messageListener: handler }),
@@ -33,7 +37,7 @@ const RECEIVERS: Readonly<Record<string, (scene: Scene) => Promise<unknown>>> = 
     context.connect().subscribe({ topics, subscription, receiverQueueSize: 5000, messageListener: handler }),
   "receive() with a retry topic": async ({ context, topics, handler }) => {
     const consumer = await context.connect().subscribe({ topics, subscription, retryEnable: true });
-    void Array.fromAsync(consumer.messages(), handler).catch(() => {});
+    callForEach(consumer.messages(), handler).catch(() => {});
   },
   "a reader": ({ context, topics, handler }) =>
     context.connect().createReader({ topics, startMessageId: "earliest", readerListener: handler }),
@@ -57,7 +61,7 @@ const RECEIVERS: Readonly<Record<string, (scene: Scene) => Promise<unknown>>> = 
 onEachBroker("the permits of all topics fit in one byte limit", (behaviour, broker) => {
   const gateway = async ({ context, topicsPattern, handler }: Scene): Promise<void> => {
     const consumer = await connectWebSocket(context).subscribe({ topicsPattern, subscription });
-    void Array.fromAsync(consumer.messages(), handler).catch(() => {});
+    callForEach(consumer.messages(), handler).catch(() => {});
   };
   // Apache Pulsar serves WebSocket clients with its Java client.
   const receivers = { ...RECEIVERS, ...(broker.name === "embedded" && { "a gateway session": gateway }) };
