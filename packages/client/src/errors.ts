@@ -241,7 +241,7 @@ export class ProducerQueueIsFullError extends PulsarError {
   readonly retryable = true;
 }
 
-/** Pending messages have reached the client's `memoryLimitBytes`. */
+/** Pending messages have reached the client's `memoryLimitBytes`, or their share of the heap. */
 export class MemoryBufferIsFullError extends PulsarError {
   override readonly name = "MemoryBufferIsFullError";
   readonly code = "MEMORY_BUFFER_IS_FULL";

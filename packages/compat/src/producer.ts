@@ -2,6 +2,7 @@ import {
   AlreadyClosedError,
   type MessageId as NativeMessageId,
   type Producer as NativeProducer,
+  PulsarError,
 } from "@pulsewire/client";
 import { parentTopicOf } from "@pulsewire/protocol/internal";
 import { Handles } from "./handles.ts";
@@ -19,8 +20,16 @@ interface ProducerState {
 
 const handles: Handles<Producer, ProducerState> = new Handles("Producer");
 
+/** A timeout rejects all sends with one error. A stack trace for each could fill the heap. */
+const sendErrors: WeakMap<PulsarError, unknown> = new WeakMap();
+
 const sendFailed = (error: unknown): never => {
-  throw toResultError("send message", error, isRoutingError(error) ? { INVALID_MESSAGE: "UnknownError" } : undefined);
+  if (!PulsarError.isPulsarError(error)) throw error;
+  if (!sendErrors.has(error)) {
+    const overrides = isRoutingError(error) ? ({ INVALID_MESSAGE: "UnknownError" } as const) : undefined;
+    sendErrors.set(error, toResultError("send message", error, overrides));
+  }
+  throw sendErrors.get(error);
 };
 
 /** Publishes to a topic. Created by `client.createProducer()`. */

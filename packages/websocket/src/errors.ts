@@ -193,7 +193,7 @@ export class ProducerBlockedQuotaExceededError extends PulsarError {
   readonly retryable = true;
 }
 
-/** The producer has reached `maxPendingMessages` or `maxPendingBytes`. */
+/** The producer has reached `maxPendingMessages` or `maxPendingBytes`, or its share of the heap. */
 export class ProducerQueueIsFullError extends PulsarError {
   override readonly name = "ProducerQueueIsFullError";
   readonly code = "PRODUCER_QUEUE_IS_FULL";

@@ -143,7 +143,8 @@ export interface ClientSettings extends ProxyOptions {
    * `reconsumeLater()` and `deadLetter()` to limit how many are pending. Automatic dead letters have a separate limit
    * of the same size, beyond which their messages are redelivered.
    *
-   * A message counts with its payload, key and properties, plus 256 bytes.
+   * A message counts with its payload, key and properties, plus 256 bytes. Whatever this limit, sends are also refused
+   * before they fill half of the heap.
    */
   readonly memoryLimitBytes?: number | undefined;
 }

@@ -1,9 +1,10 @@
-import { queueMicrotask } from "@pulsewire/protocol/internal";
+import { queueMicrotask, SEND_HEAP_IS_FULL, type SendAccount } from "@pulsewire/protocol/internal";
 import type { PulsarErrorContext } from "../errors.ts";
 import { MemoryBufferIsFullError, ProducerQueueIsFullError } from "../errors.ts";
 import { BusyMap } from "../util/busy-map.ts";
 import type { Limiter } from "../util/limiter.ts";
 import { RingQueue } from "../util/ring-queue.ts";
+import { SEND_COST_BYTES } from "./heap-costs.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import { oldestOf } from "./send-timer.ts";
 
@@ -13,19 +14,27 @@ type Waiting = OutgoingMessage | (() => void);
 /** A tenant may hold this many times the free memory, so a lone one gets three quarters of the limit. */
 const SHARE_OF_FREE = 3;
 
+const OR_WAIT = "or set blockIfQueueFull to wait for room";
+const HEAP_IS_FULL = `${SEND_HEAP_IS_FULL}; with blockIfQueueFull, sendMany() to one topic waits for room`;
+
 const isHalfOf = (limit: number, used: number): boolean => limit > 0 && 2 * used >= limit;
 
 /**
  * Limits a producer's pending messages and bytes, and queues blocked sends.
  *
  * No message overtakes a blocked one, so messages are published in `send()` order. Every accepted message must be
- * passed to {@link release} exactly once, whatever its outcome. Blocked messages hold no capacity.
+ * passed to {@link release} exactly once, whatever its outcome. Blocked messages hold no capacity, but they
+ * count against the heap like the accepted ones.
  */
 export class FlowControl {
   /** Called when a blocked message has been accepted. It must not send. */
   onAccepted: (() => void) | undefined = undefined;
   /** Set for a tenant's topic. If it is stuck, it must not take all of the memory that the other tenants need. */
   leavesMemory = false;
+  /** Counts the messages against the heap. Unset if the owner does that. */
+  account: SendAccount | undefined = undefined;
+  /** Returns the number of entries, plus that of the accepted messages that are not in one yet. */
+  countEntries: () => number = () => this.#pendingMessages;
   readonly #memory: Limiter;
   readonly #onUnblocked: (message: OutgoingMessage) => void;
   readonly #onFlushBlocked: () => void;
@@ -40,6 +49,12 @@ export class FlowControl {
   #flushMarkers = 0;
   #pendingMessages = 0;
   #pendingBytes = 0;
+  #pendingHeapBytes = 0;
+  #blockedHeapBytes = 0;
+  /** This queue's part of the account. */
+  #countedBytes = 0;
+  /** Shared by refusals in a row. A burst would otherwise fill the heap with stack traces. */
+  #refusal: ProducerQueueIsFullError | MemoryBufferIsFullError | undefined;
 
   /**
    * @param memory the limit shared by the client's producers
@@ -86,34 +101,42 @@ export class FlowControl {
   }
 
   /** Reserves capacity for a message. Returns false if there is none, or if other messages are waiting. */
-  tryAcquire(bytes: number): boolean {
-    if (this.#waiting.length > 0 || !this.#hasSlot() || !this.#memory.tryAcquire(bytes)) return false;
-    this.#pendingMessages += 1;
-    this.#pendingBytes += bytes;
+  tryAcquire(message: OutgoingMessage): boolean {
+    if (this.#waiting.length > 0 || !this.#hasSlot() || this.account?.hasRoom(message.heapBytes) === false)
+      return false;
+    if (!this.#memory.tryAcquire(message.sizeBytes)) return false;
+    this.#addPending(message);
     return true;
   }
 
-  /** Creates the error for a non-blocking send that exceeds a limit. */
-  fullError(context: PulsarErrorContext): ProducerQueueIsFullError | MemoryBufferIsFullError {
-    if (this.#hasItsShare()) {
-      const share = `${this.#pendingBytes} bytes, which is their tenant's share of the client's memory limit`;
-      return new MemoryBufferIsFullError(`pending messages hold ${share}`, context);
-    }
-    if (!this.#hasSlot()) {
-      return new ProducerQueueIsFullError(
-        `the producer queue is full: ${this.#pendingMessages} messages are pending`,
-        context,
-      );
-    }
-    return new MemoryBufferIsFullError(
-      `pending messages have reached the client's memory limit of ${this.#memory.limit} bytes`,
-      context,
-    );
+  /** Whether the heap has room for the message to {@link wait}. */
+  mayWait(message: OutgoingMessage): boolean {
+    return this.account?.hasRoom(message.waitingHeapBytes) !== false;
+  }
+
+  /** Returns the error for a send that is neither accepted nor may wait. */
+  fullError(context: PulsarErrorContext, isHeapFull: boolean): ProducerQueueIsFullError | MemoryBufferIsFullError {
+    const isQueueFull = !isHeapFull && !this.#hasSlot() && !this.#hasItsShare();
+    const text = isHeapFull ? HEAP_IS_FULL : this.#describeLimit(isQueueFull);
+    if (this.#refusal?.message !== text)
+      this.#refusal = new (isQueueFull ? ProducerQueueIsFullError : MemoryBufferIsFullError)(text, context);
+    return this.#refusal;
+  }
+
+  #describeLimit(isQueueFull: boolean): string {
+    if (isQueueFull)
+      return `the producer queue is full: ${this.#pendingMessages} messages are pending; raise maxPendingMessages, ${OR_WAIT}`;
+    const problem = this.#hasItsShare()
+      ? `hold ${this.#pendingBytes} bytes, which is their tenant's share of the client's memory limit`
+      : `have reached the client's memory limit of ${this.#memory.limit} bytes`;
+    return `pending messages ${problem}; raise memoryLimitBytes, ${OR_WAIT}`;
   }
 
   wait(message: OutgoingMessage): void {
     this.#waiting.push(message);
     this.#blocked.set(message, message);
+    this.#blockedHeapBytes += message.waitingHeapBytes;
+    this.#recount();
     this.#drain();
   }
 
@@ -130,7 +153,7 @@ export class FlowControl {
 
   /** Removes a message if it is still blocked, and returns whether it was. The caller must then reject it. */
   withdraw(message: OutgoingMessage): boolean {
-    if (!this.#blocked.delete(message)) return false;
+    if (!this.#unblock(message)) return false;
     if (this.#acquisition?.message === message) this.#cancelAcquisition();
     if (this.#waiting.length > 2 * (this.#blocked.size + this.#flushMarkers)) {
       this.#waiting.takeIf((entry) => typeof entry !== "function" && !this.#blocked.has(entry));
@@ -155,14 +178,18 @@ export class FlowControl {
     this.#cancelAcquisition();
     for (const entry of this.#waiting.drain()) {
       if (typeof entry === "function") this.#fireMarker(entry);
-      else if (this.#blocked.delete(entry)) entry.reject(error);
+      else if (this.#unblock(entry)) entry.reject(error);
     }
   }
 
   /** Releases the capacity of settled messages and unblocks waiting ones. */
   release(messages: number, bytes: number): void {
+    // Entries do not record their messages' heap, so each message releases the mean.
+    if (messages > 0) this.#pendingHeapBytes -= Math.round(this.#pendingHeapBytes * (messages / this.#pendingMessages));
     this.#pendingMessages -= messages;
     this.#pendingBytes -= bytes;
+    this.#refusal = undefined;
+    this.#recount();
     this.#memory.release(bytes);
     if (this.#waiting.length > 0) this.#drain();
   }
@@ -238,11 +265,32 @@ export class FlowControl {
 
   #accept(message: OutgoingMessage): void {
     this.#waiting.shift();
-    this.#blocked.delete(message);
-    this.#pendingMessages += 1;
-    this.#pendingBytes += message.sizeBytes;
+    this.#unblock(message);
+    this.#addPending(message);
     this.#onUnblocked(message);
     this.onAccepted?.();
+  }
+
+  #addPending(message: OutgoingMessage): void {
+    this.#pendingMessages += 1;
+    this.#pendingBytes += message.sizeBytes;
+    this.#pendingHeapBytes += message.heapBytes;
+    this.#recount();
+  }
+
+  /** Returns whether the message was blocked. */
+  #unblock(message: OutgoingMessage): boolean {
+    if (!this.#blocked.delete(message)) return false;
+    this.#blockedHeapBytes -= message.waitingHeapBytes;
+    this.#recount();
+    return true;
+  }
+
+  #recount(): void {
+    const entries = this.#pendingMessages === 0 ? 0 : this.countEntries();
+    const bytes = this.#pendingHeapBytes + entries * SEND_COST_BYTES.entry + this.#blockedHeapBytes;
+    this.account?.add(bytes - this.#countedBytes);
+    this.#countedBytes = bytes;
   }
 
   #fireMarker(reached: () => void): void {

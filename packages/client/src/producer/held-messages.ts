@@ -17,6 +17,10 @@ export class HeldMessages {
     this.#messages.push(message);
   }
 
+  get size(): number {
+    return this.#messages.length;
+  }
+
   get oldestMs(): number {
     return oldestOf(this.#messages);
   }

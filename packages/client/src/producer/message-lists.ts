@@ -1,9 +1,17 @@
 import type { AsyncResource } from "node:async_hooks";
 import type { MessageId } from "@pulsewire/protocol";
-import { Deferred, onAbort, queueMicrotask, reasonOf } from "@pulsewire/protocol/internal";
-import { SendManyError } from "../errors.ts";
+import {
+  Deferred,
+  onAbort,
+  queueMicrotask,
+  reasonOf,
+  SEND_HEAP_IS_FULL,
+  SendAccount,
+} from "@pulsewire/protocol/internal";
+import { MemoryBufferIsFullError, SendManyError } from "../errors.ts";
 import type { ProducerMessage, SendOptions } from "../producer-message.ts";
 import { newScope } from "../util/root-context.ts";
+import { SEND_COST_BYTES } from "./heap-costs.ts";
 import type { SendReject, SendResolve } from "./outgoing-message.ts";
 import type { SendTarget } from "./send-target.ts";
 
@@ -31,24 +39,29 @@ interface MessageList {
   /** Rejects the messages that are not submitted yet. */
   failure: Failure | undefined;
   settled: number;
+  readonly heapBytes: number;
 }
 
 /**
  * Submits the messages of `sendMany()` calls in order and collects their results.
  *
- * A list pauses while its latest message is blocked on a full queue. The rest of it, and later lists, are encoded only
- * when there is room, so they take no extra memory.
+ * A list pauses while its latest message is blocked on a full queue, or the heap is filling up. The rest of it, and
+ * later lists, are encoded only when there is room, so they take no extra memory.
  */
 export class MessageLists {
   readonly #topic: string;
   readonly #target: SendTarget;
   readonly #submit: Submit;
+  readonly #mustPause: () => boolean;
+  /** Apart from that of the messages, or waiting lists would take the room that their own messages need. */
+  readonly #account: SendAccount = new SendAccount();
   /** Lists with messages that are not submitted, in call order, each with the async context of its caller. */
   readonly #paused: Map<MessageList, AsyncResource> = new Map();
   #isResumeDue = false;
   #isSubmitting = false;
 
-  constructor(topic: string, target: SendTarget, submit: Submit) {
+  constructor(topic: string, target: SendTarget, submit: Submit, mustPause: () => boolean) {
+    this.#mustPause = mustPause;
     this.#topic = topic;
     this.#target = target;
     this.#submit = submit;
@@ -59,6 +72,8 @@ export class MessageLists {
     options: SendOptions | undefined,
     failure: Failure | undefined,
   ): Promise<MessageId[]> {
+    // The first list is not counted by its length, so that one awaited call can have any size.
+    const heapBytes = SEND_COST_BYTES.list + (this.#paused.size > 0 ? messages.length * SEND_COST_BYTES.listItem : 0);
     const list: MessageList = {
       messages: [...messages],
       options,
@@ -67,12 +82,16 @@ export class MessageLists {
       result: new Deferred(),
       failure,
       settled: 0,
+      heapBytes,
     };
     try {
       options?.signal?.throwIfAborted();
     } catch (error) {
       list.failure ??= { error };
     }
+    if (!this.#account.hasRoom(heapBytes))
+      list.failure ??= { error: new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: this.#topic }) };
+    this.#account.add(heapBytes);
     if (list.failure !== undefined) this.#submitRest(list);
     else if (options?.transaction !== undefined) {
       // A commit may follow at once, and then the transaction accepts no more messages.
@@ -116,7 +135,7 @@ export class MessageLists {
   /** Returns whether the whole list is submitted. If not, one of its messages is pending, whose result resumes it. */
   #submitUntilBlocked(list: MessageList): boolean {
     while (list.ids.length < list.messages.length) {
-      if (list.ids.length > list.settled && this.#target.isBlocked && list.failure === undefined) return false;
+      if (list.ids.length > list.settled && this.#mustPause() && list.failure === undefined) return false;
       this.#submitNext(list);
     }
     return true;
@@ -155,6 +174,7 @@ export class MessageLists {
   #onSettled(list: MessageList): void {
     list.settled += 1;
     if (list.settled === list.messages.length) {
+      this.#account.add(-list.heapBytes);
       if (list.errors.size === 0) list.result.resolve(list.ids as MessageId[]);
       else list.result.reject(this.#errorOf(list));
     }

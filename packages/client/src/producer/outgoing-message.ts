@@ -9,11 +9,12 @@ import type { ProducerMessage } from "../producer-message.ts";
 import { type ValueEncryptionFields, valueEncryptionFields } from "../security/crypto/encrypted-value.ts";
 import type { OriginalEntry } from "../security/crypto/frame-encryption.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
+import { bufferCostBytes, SEND_COST_BYTES } from "./heap-costs.ts";
 import { NO_VERSION } from "./message-schemas.ts";
 import { INT64_MAX } from "./sequence-ids.ts";
 import { isMessageField, refuseUnknownField } from "./unknown-fields.ts";
 
-/** Approximate cost of a message's promise and queue slots, so that the memory limit also bounds empty messages. */
+/** Makes `memoryLimitBytes` bound empty messages too. What a message takes of the heap is in `SEND_COST_BYTES`. */
 export const MESSAGE_OVERHEAD_BYTES = 256;
 
 /** The special cluster name that disables replication. */
@@ -102,6 +103,8 @@ export class OutgoingMessage {
   batchName = "";
   /** Size charged against the memory limit. */
   sizeBytes: number;
+  /** The heap that it takes as a part of an entry. */
+  heapBytes: number = SEND_COST_BYTES.message;
   /** Monotonic time of the `send()` call. Set only if the message had to wait. */
   startedAtMs: number | undefined = undefined;
   resolve: SendResolve = unset;
@@ -124,6 +127,13 @@ export class OutgoingMessage {
     this.sizeBytes = payload.length + MESSAGE_OVERHEAD_BYTES;
   }
 
+  /** What it counts against the heap while it waits outside the memory limit. */
+  get waitingHeapBytes(): number {
+    const payloadBytes = this.borrowedBytes ?? this.payload.length;
+    const fieldBytes = this.sizeBytes - MESSAGE_OVERHEAD_BYTES - payloadBytes;
+    return this.heapBytes + SEND_COST_BYTES.entry + fieldBytes + bufferCostBytes(payloadBytes);
+  }
+
   /** Call before the message has to wait, because the caller may reuse its buffer once `send()` returns. */
   copyPayload(): void {
     if (this.ownsPayload) return;
@@ -134,6 +144,7 @@ export class OutgoingMessage {
   /** Resolves once `resolve` or `reject` is called. Replaces both, so call it before the message is submitted. */
   whenSettled(): Promise<void> {
     const { resolve, reject } = this;
+    this.heapBytes += SEND_COST_BYTES.watcher;
     return new Promise((settled) => {
       this.resolve = (id) => {
         resolve(id);

@@ -102,6 +102,7 @@ export class PartitionProducer<T> implements ClassicTarget, Attachment {
       settings.history,
     );
     this.#pipeline.flowControl.onAccepted = settings.onRoom;
+    this.#pipeline.flowControl.account = settings.account;
     this.#pipeline.flowControl.leavesMemory = options.tenancy !== undefined;
   }
 

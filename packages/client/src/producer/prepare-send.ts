@@ -7,6 +7,7 @@ import { COPY_PROPERTY } from "../message-identity.ts";
 import { type SendDiagnostics, sendEnd, sendStart } from "../monitoring/channels.ts";
 import type { ProducerMessage } from "../producer-message.ts";
 import { SCHEMA_PROPERTY } from "../schema/schema-property.ts";
+import { SEND_COST_BYTES } from "./heap-costs.ts";
 import { batchNameOf, type MessageBatcher } from "./message-batcher.ts";
 import { createOutgoingMessage, type OutgoingMessage, setIdentity, type ValueEncoder } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
@@ -58,6 +59,8 @@ export function prepareMessage<T, V>(
   if (options.spreadsRequests && message[UNBATCHED]) outgoing.isUnbatched = true;
   const batcher = options.batcher as MessageBatcher<unknown> | undefined;
   if (batcher !== undefined) outgoing.batchName = batchNameOf(batcher, message);
+  if (options.interceptors.length > 0) outgoing.heapBytes += SEND_COST_BYTES.watcher;
+  if (isSendObserved(message)) outgoing.heapBytes += SEND_COST_BYTES.diagnostics;
   return outgoing;
 }
 

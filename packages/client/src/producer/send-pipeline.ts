@@ -106,20 +106,21 @@ export class SendPipeline {
       (message) => this.#accept(message),
       () => this.#flushBatch(),
     );
+    this.flowControl.countEntries = () => this.#pending.length + (this.#held?.size ?? 0);
   }
 
   // Sending
 
   /** The message's `resolve` and `reject` must be set. If the queue is full, it blocks or is rejected. */
   submit(message: OutgoingMessage): void {
-    if (this.flowControl.tryAcquire(message.sizeBytes)) {
+    if (this.flowControl.tryAcquire(message)) {
       this.#accept(message);
-    } else if (this.#options.blockIfQueueFull) {
+    } else if (this.#options.blockIfQueueFull && this.flowControl.mayWait(message)) {
       this.startTimeout(message);
       message.copyPayload();
       this.flowControl.wait(message);
     } else {
-      message.reject(this.flowControl.fullError(this.#errorContext()));
+      message.reject(this.flowControl.fullError(this.#errorContext(), !this.flowControl.mayWait(message)));
     }
   }
 

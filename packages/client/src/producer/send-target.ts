@@ -1,4 +1,5 @@
 import type { CompressionCodec, MessageId } from "@pulsewire/protocol";
+import type { SendAccount } from "@pulsewire/protocol/internal";
 import type { ClientContext } from "../core/client-context.ts";
 import type { PulsarError } from "../errors.ts";
 import type { HiddenSendOptions } from "../hidden-options/sending.ts";
@@ -63,6 +64,8 @@ export interface TargetSettings<T> {
   readonly context: ClientContext;
   readonly codec: CompressionCodec | undefined;
   readonly history: SendHistory;
+  /** Counts the sends against the heap. Undefined if the caller limits them. */
+  readonly account: SendAccount | undefined;
   /** Set if the statistics outlive the target. Its own `statistics()` are then not used. */
   readonly recorder?: ProducerStatisticsRecorder;
   /** Reports the state, which may be unchanged. */

@@ -5,6 +5,7 @@ import {
   type Listener,
   onAbort,
   printAs,
+  SendAccount,
   type TypedEmitter,
   untilAborted,
 } from "@pulsewire/protocol/internal";
@@ -102,10 +103,14 @@ export class TopicProducer<T> implements Producer<T>, Closable {
     this.#context = context;
     this.#encryption = encryption;
     this.#emitter = createEmitter(context.logger);
+    // The gateway pauses its callers instead, and a consumer limits its copies for retry and dead letter topics.
+    const isLimitedByCaller = options.memoryAccount !== undefined || options.findAcceptedSchema !== undefined;
+    const account = isLimitedByCaller ? undefined : new SendAccount();
     this.#target = createTarget({
       options: encryption === undefined ? options : { ...options, encryption },
       context,
       codec,
+      account,
       history: { exceededTimeoutMs: 0 },
       onState: (state, error) => {
         if (this.#isOpen && state !== this.#state) this.#setState(state, state === "ready" ? undefined : error);
@@ -114,7 +119,10 @@ export class TopicProducer<T> implements Producer<T>, Closable {
       onQueueFailed: (error) => this.#lists.rejectAll(error),
       onFailed: (error) => this.#onFailed(error),
     });
-    this.#lists = new MessageLists(this.topic, this.#target, this.#submit.bind(this));
+    // Lists pause once their messages take as much as is still free, which is long before they would be refused.
+    const mustPause = (): boolean =>
+      this.#target.isBlocked || (options.blockIfQueueFull && account?.hasRoom(0, 1) === false);
+    this.#lists = new MessageLists(this.topic, this.#target, this.#submit.bind(this), mustPause);
   }
 
   get name(): string {

@@ -2,6 +2,7 @@ import type { MessageId } from "@pulsewire/protocol";
 import { isNonPersistent } from "@pulsewire/protocol/internal";
 import { NotAllowedError } from "../errors.ts";
 import type { TransactionWork } from "../transaction/transaction-work.ts";
+import { SEND_COST_BYTES } from "./heap-costs.ts";
 import type { OutgoingMessage } from "./outgoing-message.ts";
 import type { SendPipeline } from "./send-pipeline.ts";
 import { oldestOf } from "./send-timer.ts";
@@ -31,7 +32,8 @@ export class TransactionalSends {
   /**
    * `resolve` and `reject` must be set.
    *
-   * @throws InvalidTransactionStatusError if the transaction has ended, or NotAllowedError for a non-persistent topic
+   * @throws InvalidTransactionStatusError if the transaction has ended, NotAllowedError for a non-persistent topic, or
+   * MemoryBufferIsFullError
    */
   submit(message: OutgoingMessage, sent: Promise<MessageId>, work: TransactionWork): void {
     const pipeline = this.#pipeline;
@@ -39,6 +41,7 @@ export class TransactionalSends {
     const isAwaited = message.transaction !== undefined && work.isPending;
     if (work.stateError !== undefined && !isAwaited) throw work.stateError;
     message.transaction = work;
+    message.heapBytes += SEND_COST_BYTES.watcher;
     work.track(sent);
     // Apache Pulsar does not support this and never responds.
     if (isNonPersistent(this.#topic)) {
@@ -62,8 +65,12 @@ export class TransactionalSends {
       pipeline.submitInTransaction(message);
       return;
     }
+    const { flowControl } = pipeline;
+    // The first one always waits, because something must handle the coordinator's answer.
+    if (held !== undefined && !flowControl.mayWait(message)) throw flowControl.fullError({ topic: this.#topic }, true);
     pipeline.startTimeout(message);
     message.copyPayload();
+    flowControl.account?.add(message.waitingHeapBytes);
     if (held !== undefined) {
       held.messages.add(message);
       return;
@@ -89,6 +96,7 @@ export class TransactionalSends {
     const work = message.transaction;
     const messages = work && this.#held.get(work)?.messages;
     if (work === undefined || messages?.delete(message) !== true) return false;
+    this.#uncount(message);
     // A flush must not wait for the coordinator once nothing is held.
     if (messages.size === 0) this.#release(work, () => {});
     return true;
@@ -114,7 +122,14 @@ export class TransactionalSends {
     const held = this.#held.get(work);
     if (held === undefined) return;
     this.#held.delete(work);
-    for (const message of held.messages) handle(message);
+    for (const message of held.messages) {
+      this.#uncount(message);
+      handle(message);
+    }
     for (const reached of held.marks) reached();
+  }
+
+  #uncount(message: OutgoingMessage): void {
+    this.#pipeline.flowControl.account?.add(-message.waitingHeapBytes);
   }
 }

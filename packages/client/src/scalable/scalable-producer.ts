@@ -3,6 +3,7 @@ import { Deferred, onAbort, resolvesWithin, untilAborted } from "@pulsewire/prot
 import type { ClientContext } from "../core/client-context.ts";
 import { InvalidMessageError, NotConnectedError, type PulsarError, TimeoutError } from "../errors.ts";
 import { FlowControl } from "../producer/flow-control.ts";
+import { SEND_COST_BYTES } from "../producer/heap-costs.ts";
 import {
   MESSAGE_OVERHEAD_BYTES,
   type OutgoingMessage,
@@ -112,6 +113,7 @@ export class ScalableProducer<T> implements SendTarget {
       (message) => this.#dispatch(this.#sends.get(message)),
       () => {},
     );
+    this.#flowControl.account = settings.account;
     this.#flowControl.onAccepted = settings.onRoom;
     this.#sendTimer = new SendTimer(
       context.clock,
@@ -251,11 +253,14 @@ export class ScalableProducer<T> implements SendTarget {
     };
     this.#sends.set(message, send);
     if (signal !== undefined) this.#rejectOnAbort(send, signal);
-    if (this.#flowControl.tryAcquire(message.sizeBytes)) this.#dispatch(send);
-    else if (this.#options.blockIfQueueFull) {
+    // This queue watches each message too.
+    const watchers = 1 + Number(signal !== undefined) + Number(transaction !== undefined);
+    message.heapBytes += watchers * SEND_COST_BYTES.watcher;
+    if (this.#flowControl.tryAcquire(message)) this.#dispatch(send);
+    else if (this.#options.blockIfQueueFull && this.#flowControl.mayWait(message)) {
       this.#sendTimer.watch(startedAtMs);
       this.#flowControl.wait(message);
-    } else this.#reject(send, this.#flowControl.fullError(this.#errorContext));
+    } else this.#reject(send, this.#flowControl.fullError(this.#errorContext, !this.#flowControl.mayWait(message)));
   }
 
   #dispatch(send: Send | undefined): void {
@@ -433,7 +438,7 @@ export class ScalableProducer<T> implements SendTarget {
       this.#queueError = error;
       this.#settings.onQueueFailed(error);
     };
-    const settings = { ...this.#settings, options, context, onState, onQueueFailed, onFailed };
+    const settings = { ...this.#settings, options, context, account: undefined, onState, onQueueFailed, onFailed };
     const producer = new PartitionProducer(settings, segment.id);
     this.#producers.set(segment.topic, producer);
     const opened = producer.open();

@@ -1,7 +1,6 @@
-import { maxDecodedBytes } from "@pulsewire/protocol/internal";
+import { maxDecodedBytes, YOUNG_HEAP_BYTES } from "@pulsewire/protocol/internal";
 import { MemoryBufferIsFullError } from "../errors.ts";
 import { HeapGuard } from "./heap-guard.ts";
-import { YOUNG_HEAP_BYTES } from "./v8-heap.ts";
 
 /** The part of the limit that is divided equally among the accounts. */
 const SHARED_PART = 1 / 4;

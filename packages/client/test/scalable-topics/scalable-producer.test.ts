@@ -1,5 +1,6 @@
 import type { ScalableTopicDAG } from "@pulsewire/protocol";
-import { describe, expect, it } from "vitest";
+import { sendHeap } from "@pulsewire/protocol/internal";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { createProducer } from "../../src/create/create-producer.ts";
 import { NotConnectedError } from "../../src/errors.ts";
 import { identityOfSend } from "../../src/message-identity.ts";
@@ -83,6 +84,17 @@ describe("a producer on a scalable topic", () => {
     await closed;
     expect(segment(2).texts()).toEqual(["b", "c", "d", "e"]);
     expect((await sent).map(({ partitionIndex }) => partitionIndex)).toEqual([0, 2, 2, 2, 2]);
+  });
+
+  it.each([0, 1])("refuses sends beyond the heap's limit, with maxPendingMessages %i", async (maxPendingMessages) => {
+    const { broker, sendAll } = await setUp({ maxPendingMessages, blockIfQueueFull: true, sendTimeoutMs: 100 });
+    const { limitBytes, usedBytes } = sendHeap;
+    onTestFinished(() => void Object.assign(sendHeap, { limitBytes }));
+    sendHeap.limitBytes = usedBytes + 6000;
+    const sent = sendAll("a", "b", "c", "d");
+    await broker.clock.advance(100);
+    expect(await outcomes(sent)).toEqual(["TIMEOUT", "TIMEOUT", expect.any(String), "MEMORY_BUFFER_IS_FULL"]);
+    expect(sendHeap.usedBytes).toBe(usedBytes);
   });
 
   it("keeps the counts of a sealed segment in its Prometheus metrics", async () => {

@@ -1,7 +1,7 @@
+import { oldGenerationBytes } from "@pulsewire/protocol/internal";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { HeapGuard } from "../../src/util/heap-guard.ts";
 import { MemoryBudget } from "../../src/util/memory-budget.ts";
-import { oldGenerationBytes } from "../../src/util/v8-heap.ts";
 
 function guardOf(live: number, garbage = 0) {
   const heap = {

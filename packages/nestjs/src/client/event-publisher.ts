@@ -1,4 +1,5 @@
 import {
+  MemoryBufferIsFullError,
   type MessageId,
   type Producer,
   type ProducerMessage,
@@ -8,15 +9,27 @@ import {
   TimeoutError,
   type Transaction,
 } from "@pulsewire/client";
-import type { Destination, Producers, SettingsOf } from "@pulsewire/client/internal";
-import { Deferred, systemClock, untilAborted, withDeadline } from "@pulsewire/protocol/internal";
+import { type Destination, type Producers, SEND_COST_BYTES, type SettingsOf } from "@pulsewire/client/internal";
+import {
+  Deferred,
+  SEND_HEAP_IS_FULL,
+  SendAccount,
+  systemClock,
+  untilAborted,
+  withDeadline,
+} from "@pulsewire/protocol/internal";
 
 type Send<T> = (producer: Producer<unknown>, options: SendOptions | undefined) => Promise<T>;
+
+/** The heap that a call takes beside its send, as measured on 64-bit Node. A deadline doubles it. */
+const CALL_BYTES = 2560;
 
 /** Publishes events in call order and tracks them until they settle. */
 export class EventPublisher {
   readonly #producers: Producers;
   readonly #settingsOf: SettingsOf;
+  /** By topic, so that a stuck one leaves room for the others. */
+  readonly #accounts: Map<string, SendAccount> = new Map();
   #pending = 0;
   #idle: Deferred<void> | undefined;
 
@@ -32,7 +45,7 @@ export class EventPublisher {
     transaction?: Transaction,
     callTimeoutMs?: number,
   ): Promise<MessageId> {
-    return this.#use(to, transaction, (producer, options) => producer.send(message, options), callTimeoutMs);
+    return this.#use(to, 1, transaction, (producer, options) => producer.send(message, options), callTimeoutMs);
   }
 
   /** Resolves with each message's result. Rejects only if none was sent. */
@@ -42,18 +55,40 @@ export class EventPublisher {
     transaction?: Transaction,
     callTimeoutMs?: number,
   ): Promise<readonly PromiseSettledResult<MessageId>[]> {
-    return this.#use(to, transaction, (producer, options) => sendAll(producer, messages, options), callTimeoutMs);
+    return this.#use(
+      to,
+      messages.length,
+      transaction,
+      (producer, options) => sendAll(producer, messages, options),
+      callTimeoutMs,
+    );
   }
 
-  async #use<T>(to: Destination, transaction: Transaction | undefined, send: Send<T>, callTimeoutMs = 0): Promise<T> {
-    const connectMs = this.#producers.has(to) ? 0 : (this.#settingsOf(to.topic).sendTimeoutMs ?? 0);
+  async #use<T>(
+    to: Destination,
+    events: number,
+    transaction: Transaction | undefined,
+    send: Send<T>,
+    callTimeoutMs = 0,
+  ): Promise<T> {
+    const isConnected = this.#producers.has(to);
+    const connectMs = isConnected ? 0 : (this.#settingsOf(to.topic).sendTimeoutMs ?? 0);
     // 0 means no limit.
     const timeoutMs = Math.min(connectMs || callTimeoutMs, callTimeoutMs || connectMs);
+    const account = this.#accounts.get(to.topic) ?? new SendAccount();
+    // A producer counts the events once it has them, and one awaited call can have any size.
+    const waitingEvents = isConnected || account.bytes === 0 ? 0 : events;
+    const bytes = (timeoutMs > 0 ? 2 : 1) * CALL_BYTES + waitingEvents * SEND_COST_BYTES.listItem;
+    if (!account.hasRoom(bytes)) throw new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: to.topic });
+    if (account.bytes === 0) this.#accounts.set(to.topic, account);
+    account.add(bytes);
     this.#pending += 1;
     try {
       if (timeoutMs > 0) return await this.#connectAndSend(to, send, timeoutMs, transaction);
       return await this.#producers.use(to, (producer) => send(producer, transaction && { transaction }));
     } finally {
+      account.add(-bytes);
+      if (account.bytes === 0) this.#accounts.delete(to.topic);
       this.#pending -= 1;
       if (this.#pending === 0) this.#idle?.resolve();
     }

@@ -11,11 +11,16 @@ interface Host {
   readonly process?: {
     readonly env: Readonly<Record<string, string | undefined>>;
     readonly execArgv: readonly string[];
+    constrainedMemory?(): number | undefined;
     emitWarning?(warning: string, options: { readonly type: string; readonly code: string }): void;
     getBuiltinModule?(name: "events"): { setMaxListeners(limit: number, target: object): void };
+    getBuiltinModule?(name: "os"): { totalmem(): number };
     getBuiltinModule?(name: "v8"): { getHeapStatistics?(): { readonly heap_size_limit: number } } | undefined;
     getBuiltinModule?(name: "worker_threads"): {
-      readonly resourceLimits?: { readonly maxOldGenerationSizeMb?: number };
+      readonly resourceLimits?: {
+        readonly maxOldGenerationSizeMb?: number;
+        readonly maxYoungGenerationSizeMb?: number;
+      };
     };
   };
 }

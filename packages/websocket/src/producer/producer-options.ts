@@ -46,7 +46,7 @@ export interface ProducerOptions<T = Uint8Array, Name = string> {
   readonly maxPendingBytes?: number | undefined;
   /**
    * Whether `send()` waits at either pending limit instead of rejecting with ProducerQueueIsFullError. Default true,
-   * unlike `@pulsewire/client`.
+   * unlike `@pulsewire/client`. Sends are still refused before they fill half of the heap, so await earlier ones.
    */
   readonly blockIfQueueFull?: boolean | undefined;
   /**

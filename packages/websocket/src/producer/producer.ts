@@ -53,7 +53,7 @@ export interface Producer<T> extends AsyncDisposable {
    * A deduplicated message resolves with ledger -1 and entry -1. With batching, the id omits the batch size, so the
    * string differs from the one a consumer sees.
    *
-   * Rejects with InvalidMessageError, SchemaSerializationError, MessageTooBigError, ProducerQueueIsFullError (without
+   * Rejects with InvalidMessageError, SchemaSerializationError, MessageTooBigError, ProducerQueueIsFullError (see
    * `blockIfQueueFull`), TimeoutError after `sendTimeoutMs`, AlreadyClosedError, a service error with `apiErrorCode`,
    * the producer's fatal error or the abort reason.
    */

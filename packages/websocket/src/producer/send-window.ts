@@ -1,5 +1,17 @@
-import { type Clock, Deferred, LinkedQueue, type Timer } from "@pulsewire/protocol/internal";
+import {
+  type Clock,
+  Deferred,
+  LinkedQueue,
+  SEND_HEAP_IS_FULL,
+  SendAccount,
+  type Timer,
+} from "@pulsewire/protocol/internal";
 import { ProducerQueueIsFullError, type PulsarError } from "../errors.ts";
+
+/** The heap that a message takes beside its text, as measured on 64-bit Node. So does a listener for its signal. */
+export const MESSAGE_HEAP_BYTES = 800;
+
+const QUEUE_IS_FULL = "maxPendingMessages or maxPendingBytes exceeded; raise it, or set blockIfQueueFull";
 
 /** A message awaiting its receipt. */
 export class OutgoingMessage {
@@ -11,6 +23,7 @@ export class OutgoingMessage {
   readonly outcome: Deferred<string>;
   /** Sequence id that the service assigns, if known. */
   sequenceId: bigint | undefined;
+  heapBytes: number;
   wasSent = false;
   /** True if its promise was rejected before a receipt arrived. */
   isCancelled = false;
@@ -19,6 +32,8 @@ export class OutgoingMessage {
     this.context = context;
     this.text = text;
     this.deadline = deadline;
+    // One such character, as in a key, makes the whole string take two bytes for each.
+    this.heapBytes = MESSAGE_HEAP_BYTES + text.length * (/[\u0100-\uffff]/.test(text) ? 2 : 1);
     this.outcome = outcome ?? new Deferred<string>().ignoreRejection();
   }
 }
@@ -45,6 +60,7 @@ export interface SendWindowEvents {
 export class SendWindow {
   /** The pending messages that the current connection has not written yet. The producer takes them from the front. */
   readonly held: LinkedQueue<OutgoingMessage> = new LinkedQueue();
+  readonly account: SendAccount = new SendAccount();
   readonly #limits: SendWindowLimits;
   readonly #events: SendWindowEvents;
   readonly #clock: Clock;
@@ -53,6 +69,7 @@ export class SendWindow {
   /** The latest flush in progress, and the messages that it does not cover. The next flush need not look at the others. */
   #flush: { readonly done: Promise<unknown>; readonly later: LinkedQueue<OutgoingMessage> } | undefined;
   #pendingBytes = 0;
+  #refusal: PulsarError | undefined;
   #timer: Timer | undefined;
 
   constructor(limits: SendWindowLimits, events: SendWindowEvents, clock: Clock) {
@@ -91,15 +108,23 @@ export class SendWindow {
 
   /** Adds a message. If the window is full, blocks or rejects it according to `blockIfQueueFull`. */
   add(message: OutgoingMessage): void {
-    if (this.#waiting.length === 0 && this.#fits(message)) this.#admit(message);
-    else if (this.#limits.blockIfQueueFull) this.#waiting.push(message);
-    else {
-      const reason = "maxPendingMessages or maxPendingBytes exceeded";
-      message.outcome.reject(new ProducerQueueIsFullError(reason));
+    const fits = this.#waiting.length === 0 && this.#fits(message);
+    const hasHeap = this.account.hasRoom(message.heapBytes);
+    if (!hasHeap || !(fits || this.#limits.blockIfQueueFull)) {
+      message.outcome.reject(this.refusal(hasHeap ? QUEUE_IS_FULL : SEND_HEAP_IS_FULL));
       return;
     }
+    this.account.add(message.heapBytes);
+    if (fits) this.#admit(message);
+    else this.#waiting.push(message);
     this.#flush?.later.push(message);
     if (this.#timer === undefined) this.#watch(message.deadline);
+  }
+
+  /** Refusals share an error. A burst would otherwise fill the heap with stack traces. */
+  refusal(reason: string): PulsarError {
+    if (this.#refusal?.message !== reason) this.#refusal = new ProducerQueueIsFullError(reason);
+    return this.#refusal;
   }
 
   /** Removes the message for a receipt and frees its slot. Returns undefined for an unknown context. */
@@ -114,14 +139,16 @@ export class SendWindow {
     message.outcome.reject(error);
     message.isCancelled = true;
     if (this.#events.keepsSlots && message.wasSent) return;
-    if (this.#waiting.remove(message)) this.#admitWaiting();
+    if (this.#waiting.remove(message)) this.#release(message);
     else if (this.#pending.has(message.context)) this.#remove(message);
   }
 
-  /** Rejects every message that has not been rejected yet. */
-  cancelAll(errorOf: () => PulsarError): void {
+  /** Rejects every message that has not been rejected yet, and returns their number. */
+  cancelAll(error: PulsarError): number {
+    const open = this.#open();
     // Newest first, so that a blocked message is not admitted into a slot that was just freed.
-    for (const message of this.#open().reverse()) this.cancel(message, errorOf());
+    for (const message of open.reverse()) this.cancel(message, error);
+    return open.length;
   }
 
   /** Rejects all messages, and stops the timer. */
@@ -133,7 +160,10 @@ export class SendWindow {
     this.#waiting.drain();
     this.held.drain();
     this.#pendingBytes = 0;
-    for (const { outcome } of all) outcome.reject(error);
+    for (const { outcome, heapBytes } of all) {
+      this.account.add(-heapBytes);
+      outcome.reject(error);
+    }
   }
 
   #fits({ text }: OutgoingMessage): boolean {
@@ -153,10 +183,13 @@ export class SendWindow {
     this.#pending.delete(message.context);
     this.held.remove(message);
     this.#pendingBytes -= message.text.length;
-    this.#admitWaiting();
+    this.#release(message);
   }
 
-  #admitWaiting(): void {
+  /** Gives the room of a removed message to the blocked ones. */
+  #release({ heapBytes }: OutgoingMessage): void {
+    this.account.add(-heapBytes);
+    this.#refusal = undefined;
     for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
       if (!this.#fits(next)) return;
       this.#waiting.remove(next);

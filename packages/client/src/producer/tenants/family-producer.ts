@@ -1,3 +1,4 @@
+import { SendAccount } from "@pulsewire/protocol/internal";
 import { type HiddenMessageFields, MEMBER, ROUTED } from "../../hidden-options/sending.ts";
 import { generateProducerName } from "../../message-identity.ts";
 import type { ProducerMessage, SendOptions } from "../../producer-message.ts";
@@ -76,6 +77,7 @@ export class FamilyProducer<T> implements SendTarget {
       ...this.#settings,
       options: { ...this.#settings.options, topic },
       recorder: this.#recorder,
+      account: this.#settings.account && new SendAccount(),
       history: { exceededTimeoutMs: 0 },
       onState: ignore,
       onRoom: ignore,

@@ -6,6 +6,7 @@ import type { ProducerMessage, SendOptions } from "../../producer-message.ts";
 import type { ProducerStatisticsRecorder } from "../../statistics/producer-statistics.ts";
 import { workOf } from "../../transaction/transaction-work.ts";
 import { FlowControl } from "../flow-control.ts";
+import { SEND_COST_BYTES } from "../heap-costs.ts";
 import type { OutgoingMessage } from "../outgoing-message.ts";
 import { prepareMessage } from "../prepare-send.ts";
 import { promiseOf, rejectEarly, type SendResult } from "../send-result.ts";
@@ -15,6 +16,7 @@ import { SendTimer } from "../send-timer.ts";
 interface Held extends EncodedSend {
   /** False if it waits for room. */
   readonly hasRoom: boolean;
+  readonly heapBytes: number;
   readonly cleanUps: (() => void)[];
 }
 
@@ -77,10 +79,13 @@ export class UnconnectedSends<T> {
       const outgoing = prepareMessage(message, this.#settings.options, this.#settings.context);
       const sent = this.#joinTransaction(outgoing, options, result);
       const cleanUps = this.#askCaller(outgoing, options);
-      const hasRoom = this.waitingMessages === 0 && this.#flowControl.tryAcquire(outgoing.sizeBytes);
-      if (!hasRoom && !this.#settings.options.blockIfQueueFull) {
+      const { account } = this.#settings;
+      const heapBytes = outgoing.waitingHeapBytes + SEND_COST_BYTES.unconnected;
+      const isHeapFull = account?.hasRoom(heapBytes) === false;
+      const hasRoom = !isHeapFull && this.waitingMessages === 0 && this.#flowControl.tryAcquire(outgoing);
+      if (isHeapFull || (!hasRoom && !this.#settings.options.blockIfQueueFull)) {
         for (const cleanUp of cleanUps) cleanUp();
-        throw this.#flowControl.fullError({ topic: this.#settings.options.topic });
+        throw this.#flowControl.fullError({ topic: this.#settings.options.topic }, isHeapFull);
       }
       if (options.copy === false) outgoing.borrowPayload();
       outgoing.copyPayload();
@@ -89,7 +94,9 @@ export class UnconnectedSends<T> {
       outgoing.startedAtMs = this.#settings.context.clock.monotonicNow();
       this.#sendTimer.watch(outgoing.startedAtMs);
       const routed = forRouting(message, outgoing);
-      this.#held.set(outgoing, { outgoing, routed, options: { ...options, copy: true }, sent, hasRoom, cleanUps });
+      const own = { ...options, copy: true };
+      this.#held.set(outgoing, { outgoing, routed, options: own, sent, hasRoom, heapBytes, cleanUps });
+      account?.add(heapBytes);
       cleanUps.push(onAbort(options.signal, () => this.#onAbort(outgoing, options.signal?.reason)));
     } catch (error) {
       rejectEarly(error, options, result.reject);
@@ -172,7 +179,8 @@ export class UnconnectedSends<T> {
     this.#onEmptied();
   }
 
-  #remove({ outgoing, hasRoom, cleanUps }: Held): void {
+  #remove({ outgoing, hasRoom, heapBytes, cleanUps }: Held): void {
+    this.#settings.account?.add(-heapBytes);
     this.#held.delete(outgoing);
     if (hasRoom) this.#flowControl.release(1, outgoing.sizeBytes);
     for (const cleanUp of cleanUps) cleanUp();

@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { SendAccount, sendHeap, sendLimitOf } from "../../src/limits/send-account.ts";
+
+const MIB = 1024 * 1024;
+
+it.each([
+  [64, 16],
+  [256, 88],
+  [4096, 2008],
+  [undefined, 216],
+])("gives a heap of %s MiB a limit of %i MiB", (heapMib, limitMib) => {
+  expect(sendLimitOf(heapMib && heapMib * MIB) / MIB).toBe(limitMib);
+});
+
+it("admits one send of any size, and the next one only once that is released", () => {
+  const account = new SendAccount();
+  const bytes = 2 * sendHeap.limitBytes;
+  expect(account.hasRoom(bytes)).toBe(true);
+  account.add(bytes);
+  expect(account.hasRoom(1)).toBe(false);
+  account.add(1 - bytes);
+  expect(account.hasRoom(1)).toBe(true);
+  account.add(-1);
+});
