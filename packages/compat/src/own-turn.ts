@@ -1,12 +1,9 @@
 // The official client settles each receive, and calls each listener, in a callback of its own. Programs rely on that:
 // code that awaits only settled promises finishes with one message before any other message is delivered.
-import { scheduler } from "node:timers/promises";
 import { AlreadyClosedError, type Consumer, type PulsarClient, type Reader } from "@pulsewire/client";
+import { ownCallback } from "./own-callback.ts";
 
 export type Source = Consumer<Uint8Array> | Reader<Uint8Array>;
-
-/** Fake timers replace `setImmediate`, and may be enabled before this file loads. They leave the scheduler alone. */
-const ownTurn = (): Promise<void> => scheduler.yield();
 
 /**
  * Settles like `outcome`, but in a callback of its own. Outcomes keep their order, so a seek that passes through here
@@ -16,7 +13,7 @@ export async function inOwnTurn<T>(outcome: Promise<T>): Promise<T> {
   try {
     return await outcome;
   } finally {
-    await ownTurn();
+    await ownCallback();
   }
 }
 
@@ -32,7 +29,7 @@ export async function receivedInOwnTurn<T>(consumer: Consumer<Uint8Array>, recei
 
 /** Waits for a listener's turn, and resolves with whether it may still start. */
 export async function untilListenerTurn(client: PulsarClient, source: Source): Promise<boolean> {
-  await ownTurn();
+  await ownCallback();
   // A closing client stops its listeners before it closes their consumers.
   return client.state === "open" && !isClosed(source);
 }

@@ -59,9 +59,9 @@ const paths: Record<string, Path> = {
   "a reader's listener": readerListener,
 };
 
-async function publish(client: Client, topic: string): Promise<void> {
+async function publish(client: Client, topic: string, texts = TEXTS): Promise<void> {
   const producer = await client.createProducer({ topic });
-  await Promise.all([sendTexts(producer, TEXTS), producer.flush()]);
+  await Promise.all([sendTexts(producer, texts), producer.flush()]);
 }
 
 /** Resolves once the microtasks that are already due, and those that they queue, have run. */
@@ -69,7 +69,7 @@ const microtasksDone = (): Promise<void> => new Promise((resolve) => queueMicrot
 
 onEachBroker("pulsar-client: turns", (behaviour) => {
   for (const [name, open] of Object.entries(paths)) {
-    behaviour(`gives each delivery by ${name} a turn of its own, across consumers and clients`, async (context) => {
+    behaviour(`gives each delivery by ${name} a callback of its own, across consumers and clients`, async (context) => {
       const [client, otherClient] = [connectClient(context), connectClient(context)];
       let isTurnTaken = false;
       let sharedTurns = 0;
@@ -88,6 +88,24 @@ onEachBroker("pulsar-client: turns", (behaviour) => {
       await publish(client, context.topic);
       await eventually(async () => expect(received).toEqual([TEXTS, TEXTS, TEXTS]));
       expect(sharedTurns).toBe(0);
+    });
+
+    behaviour(`delivers 300 queued messages by ${name} in at most 55 turns of the event loop`, async (context) => {
+      const client = connectClient(context);
+      const texts = numbered(300);
+      const received: string[] = [];
+      let turns = 0;
+      let isCounted = false;
+      await open(client, context.topic, "s", (messages) => {
+        received.push(...textsOf(messages));
+        if (isCounted) return;
+        turns += 1;
+        isCounted = true;
+        setImmediate(() => (isCounted = false));
+      });
+      await publish(client, context.topic, texts);
+      await eventually(async () => expect(received).toEqual(texts));
+      expect(turns).toBeLessThanOrEqual(55);
     });
 
     behaviour(`delivers no earlier message by ${name} after a seek`, async (context) => {
