@@ -1,9 +1,8 @@
 // A body parser rounds a long decimal before a validator with `exactDecimals()` can see its digits.
-import { InvalidValueError, isRoundedDecimal, jsonFor, parseJson } from "@pulsewire/protocol/internal";
+import { InvalidValueError, isRoundedDecimal, jsonFor, parseJson, toJsonText } from "@pulsewire/protocol/internal";
 import type { InputTarget } from "../schema/publishing/encode-input.ts";
 import { exposedValidatorOf } from "../schema/publishing/exposed-validator.ts";
 import { findLeaf } from "../util/find-leaf.ts";
-import { toJsonText } from "../util/json-text.ts";
 import { schemaMismatch } from "./body-problems.ts";
 import type { Problem } from "./problem.ts";
 

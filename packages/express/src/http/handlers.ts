@@ -1,4 +1,5 @@
-import { bodyOfProblem, headersOfProblem, toJsonText } from "@pulsewire/client/internal";
+import { bodyOfProblem, headersOfProblem } from "@pulsewire/client/internal";
+import { toJsonText } from "@pulsewire/protocol/internal";
 import type { ErrorRequestHandler, NextFunction, Request, RequestHandler, Response } from "express";
 import type { HttpProblem } from "./http-problem.ts";
 import { problemOf } from "./problem-of.ts";

@@ -1,6 +1,8 @@
 // A JSON body is UTF-8. Senders also label UTF-8 as another charset, so converting a body could garble it.
+
 import { isUtf8 } from "node:buffer";
-import { invalidJson, toJsonText } from "@pulsewire/client/internal";
+import { invalidJson } from "@pulsewire/client/internal";
+import { toJsonText } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { otherCharset } from "./charset.ts";
 import { HttpProblem } from "./http-problem.ts";

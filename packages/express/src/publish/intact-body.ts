@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import { damageCheckOf, toJsonText, withExactDecimals } from "@pulsewire/client/internal";
-import { hasExactDecimals } from "@pulsewire/protocol/internal";
+import { damageCheckOf, withExactDecimals } from "@pulsewire/client/internal";
+import { hasExactDecimals, toJsonText } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { declaresJson } from "../http/charset.ts";
 import { toHttpProblem } from "../http/problem-of.ts";

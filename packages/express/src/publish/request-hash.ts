@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { toJsonText } from "@pulsewire/client/internal";
+import { toJsonText } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
 import { knownBytes } from "./raw-body.ts";
 import { parsedBody } from "./request-body.ts";

@@ -32,7 +32,7 @@ export function checkContent(value: unknown): void {
 function isKept(part: unknown): boolean {
   return typeof part === "number"
     ? part - part === 0
-    : typeof part === "string" || typeof part === "boolean" || part === null;
+    : typeof part === "string" || typeof part === "boolean" || part === null || typeof part === "bigint";
 }
 
 /** Most objects end at this test, which saves looking for `toJSON`. */

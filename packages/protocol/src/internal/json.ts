@@ -12,12 +12,24 @@ export type JsonBigints = "lossy" | "unsafe" | "none";
 const MIN_UNSAFE_DIGITS = 16;
 /** The start of a string, or a number. The colon keeps an unquoted property name from being quoted. */
 const QUOTE_OR_NUMBER = /"|[\d-][\d.eE+-]*(?:\s*:)?/g;
+/** Punctuation, strings without escapes and short numbers. The limit bounds the stack of the regular expression. */
+const WITHOUT_LONGS = /(?:[^"\d-]+|"[^"\\]*"|[\d-][\d.eE+-]{0,14}(?![\d.eE+-])){0,999}/y;
 const LONG = /^-?[1-9]\d{15}\d*$/;
 /** Converting to a bigint takes more than linear time. */
 const MAX_DIGITS = 150_000;
 /** The prefix of strings that stand in for bigints. It never leaves this module. */
 const MARK = `bigint${Math.random().toString(36).slice(2)}${Math.random().toString(36).slice(2)}:`;
 const MARKED = new RegExp(`"${MARK}(-?\\d+)"`, "g");
+/** An exception takes about as long as a replacer adds to this many characters. */
+const THROW_COST = 500;
+const MAX_CREDIT = 20_000;
+
+/**
+ * The characters of JSON without a bigint that may still go through the replacer. `JSON.stringify` throws on a bigint,
+ * a replacer doubles its time, and a search for bigints would call getters again. So recent values decide which attempt
+ * comes first: one with a bigint earns what the replacer saves, and one without spends what it wastes.
+ */
+let replacerCredit = 0;
 
 /**
  * Parses untrusted JSON without rounding integers. Skips a byte order mark.
@@ -31,7 +43,7 @@ export function parseJson(text: string, bigints: JsonBigints = "lossy"): unknown
   const marked = bigints !== "none" && mayHaveLong(text) ? markLongs(text, bigints) : text;
   if (marked === text) return parseBoundedJson(text);
   try {
-    return restoreLongs(parseBoundedJson(marked));
+    return restoreLongs(parseBoundedJson(marked), (marked.length - text.length) / (MARK.length + 2));
   } catch (error) {
     // Marks shift the columns, so throw the original text's error.
     if (error instanceof SyntaxError) parseBoundedJson(text);
@@ -61,11 +73,11 @@ function markLongs(text: string, bigints: JsonBigints): string {
   let marked = "";
   let copied = 0;
   let count = 0;
-  QUOTE_OR_NUMBER.lastIndex = 0;
-  for (let match = QUOTE_OR_NUMBER.exec(text); match !== null; match = QUOTE_OR_NUMBER.exec(text)) {
+  let at = 0;
+  for (let match = nextToken(text, at); match !== null; match = nextToken(text, at)) {
     const part = match[0];
-    if (part === '"') QUOTE_OR_NUMBER.lastIndex = endOfJsonString(text, match.index);
-    else if (
+    at = part === '"' ? endOfJsonString(text, match.index) : match.index + part.length;
+    if (
       LONG.test(part) &&
       (bigints === "lossy" ? String(Number(part)) !== part : !Number.isSafeInteger(Number(part)))
     ) {
@@ -73,10 +85,18 @@ function markLongs(text: string, bigints: JsonBigints): string {
       // Each mark adds several pieces to the string.
       checkDecodedSize("the JSON value", 2 * text.length + ++count * 4 * HEAP_BYTES.object);
       marked += `${text.slice(copied, match.index)}"${MARK}${part}"`;
-      copied = match.index + part.length;
+      copied = at;
     }
   }
   return marked + text.slice(copied);
+}
+
+/** Returns the next number or opening quote that needs a closer look. */
+function nextToken(text: string, from: number): RegExpExecArray | null {
+  WITHOUT_LONGS.lastIndex = from;
+  WITHOUT_LONGS.test(text);
+  QUOTE_OR_NUMBER.lastIndex = WITHOUT_LONGS.lastIndex;
+  return QUOTE_OR_NUMBER.exec(text);
 }
 
 function checkDigits(integer: string): string {
@@ -85,14 +105,18 @@ function checkDigits(integer: string): string {
 }
 
 /** A reviver would recurse, and overflow the stack on deeply nested input. */
-function restoreLongs(value: unknown): unknown {
+function restoreLongs(value: unknown, count: number): unknown {
   const root = { value };
+  let left = count;
   const pending: Record<string, unknown>[] = [root];
-  for (let parent = pending.pop(); parent !== undefined; parent = pending.pop()) {
+  for (let parent = pending.pop(); parent !== undefined && left > 0; parent = pending.pop()) {
     for (const key of Array.isArray(parent) ? parent.keys() : Object.keys(parent)) {
       const child = parent[key];
       if (typeof child === "object" && child !== null) pending.push(child as Record<string, unknown>);
-      else if (typeof child === "string" && child.startsWith(MARK)) parent[key] = BigInt(child.slice(MARK.length));
+      else if (typeof child === "string" && child.startsWith(MARK)) {
+        parent[key] = BigInt(child.slice(MARK.length));
+        left--;
+      }
     }
   }
   return root.value;
@@ -100,14 +124,34 @@ function restoreLongs(value: unknown): unknown {
 
 /** Serialises a value, writing bigints as integers. @throws if it is not serialisable, or over a limit */
 export function formatJson(value: unknown): string {
-  let text: string | undefined;
-  try {
-    text = JSON.stringify(value);
-  } catch (error) {
-    text = JSON.stringify(value, (_, part: unknown) => (typeof part === "bigint" ? `${MARK}${part}` : part));
-    if (text?.includes(MARK) !== true) throw error;
-    text = text.replace(MARKED, (_, digits: string) => checkDigits(digits));
-  }
+  const text = toJsonText(value);
   if (text === undefined) throw new TypeError(`cannot serialise ${typeof value} as JSON`);
   return text;
+}
+
+/** Like {@link formatJson}, but returns undefined where `JSON.stringify` does. */
+export function toJsonText(value: unknown): string | undefined {
+  const expectsBigint = replacerCredit > 0;
+  let marked: string | undefined;
+  try {
+    if (!expectsBigint) return JSON.stringify(value);
+    marked = JSON.stringify(value, markBigint);
+  } catch (error) {
+    // Newer engines serialise any depth, but only without a replacer.
+    if (expectsBigint && error instanceof RangeError && error.message.includes("stack")) {
+      replacerCredit = 0;
+      return toJsonText(value);
+    }
+    if (!expectsBigint) marked = JSON.stringify(value, markBigint);
+    if (!marked?.includes(MARK)) throw error;
+  }
+  if (marked === undefined) return undefined;
+  const text = marked.replace(MARKED, "$1");
+  replacerCredit += text === marked ? -text.length : text.length + THROW_COST;
+  replacerCredit = Math.min(replacerCredit, MAX_CREDIT);
+  return text;
+}
+
+function markBigint(_key: string, part: unknown): unknown {
+  return typeof part === "bigint" ? MARK + checkDigits(`${part}`) : part;
 }

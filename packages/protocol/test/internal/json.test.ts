@@ -1,6 +1,7 @@
 import fc from "fast-check";
-import { describe, expect, it } from "vitest";
-import { formatJson, parseJson } from "../../src/internal/json.ts";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { formatJson, parseJson, toJsonText } from "../../src/internal/json.ts";
+import { unlessThrown } from "../../src/internal/unless-thrown.ts";
 
 describe("JSON", () => {
   it("keeps the digits of an integer at every offset", () => {
@@ -26,6 +27,23 @@ describe("JSON", () => {
     fc.assert(property, { seed: 1 });
   });
 
+  it("finds a long between any JSON values, but not in a string or a decimal", () => {
+    const decoys = String.raw`["a:9007199254740993","\",9007199254740993","\\",0.9007199254740993,9007199254740993e1]`;
+    const property = fc.property(fc.json(), fc.bigInt({ min: 2n ** 53n }), (json, long) => {
+      const text = `[${json},${long},${decoys},{"a":[-${long}]},${json}]`;
+      const other = parseJson(json, "unsafe");
+      expect(parseJson(text, "unsafe")).toEqual([other, long, JSON.parse(decoys), { a: [-long] }, other]);
+    });
+    fc.assert(property, { seed: 1 });
+  });
+
+  it("finds a long after any number of tokens", () => {
+    for (const count of [498, 499, 500, 300_000]) {
+      const items = parseJson(`[${'"a",1,'.repeat(count)}9007199254740993]`) as unknown[];
+      expect(items.at(-1)).toBe(9_007_199_254_740_993n);
+    }
+  });
+
   it("skips a byte order mark", () => {
     expect(parseJson('\uFEFF["\uFEFF"]')).toEqual(["\uFEFF"]);
     expect(parseJson("\uFEFF9007199254740993")).toBe(2n ** 53n + 1n);
@@ -48,4 +66,70 @@ describe("JSON", () => {
   it("locates an error in deeply nested input", () => {
     expect(() => parseJson("[".repeat(50_000))).toThrow("column 50001");
   });
+});
+
+const ID = 2n ** 63n - 1n;
+
+function afterValuesWithout(): void {
+  formatJson("x".repeat(30_000));
+}
+
+/** Enough values to make up for any long one before them. */
+function afterValuesWith(): void {
+  for (let count = 0; count < 200; count++) formatJson(ID);
+}
+
+describe.each([
+  ["with", afterValuesWith, 1],
+  ["without", afterValuesWithout, 2],
+])("after values %s a bigint", (_, prepare, passes) => {
+  beforeEach(prepare);
+
+  it.each<[unknown, string | undefined]>([
+    [
+      { id: ID, list: [-ID, 0n, "1"], at: new Date(0) },
+      `{"id":${ID},"list":[-${ID},0,"1"],"at":"1970-01-01T00:00:00.000Z"}`,
+    ],
+    [{ toJSON: () => ({ id: ID }) }, `{"id":${ID}}`],
+    [{ toJSON: () => [formatJson(ID), ID] }, `["${ID}",${ID}]`],
+    [{ id: 1, missing: undefined, text: "$1" }, '{"id":1,"text":"$1"}'],
+    [undefined, undefined],
+  ])("formats value %#", (value, json) => {
+    expect(toJsonText(value)).toBe(json);
+  });
+
+  it(`reads a value with a bigint ${passes} times, and one without it once`, () => {
+    const toJSON = vi.fn(() => 1);
+    formatJson([{ toJSON }, 1]);
+    expect(toJSON).toHaveBeenCalledTimes(1);
+    formatJson([{ toJSON }, ID]);
+    expect(toJSON).toHaveBeenCalledTimes(1 + passes);
+  });
+
+  it("throws the value's own error, even if a second attempt would succeed", () => {
+    const error = new RangeError("not yet");
+    const toJSON = vi.fn().mockImplementationOnce(() => {
+      throw error;
+    });
+    expect(() => formatJson([{ toJSON }])).toThrow(error);
+  });
+
+  it("rejects a cycle behind a bigint", () => {
+    const cycle: unknown[] = [ID];
+    cycle.push(cycle);
+    expect(() => formatJson(cycle)).toThrow(/circular/);
+  });
+
+  it("accepts the depth that JSON.stringify accepts", () => {
+    const deep: unknown = JSON.parse("[".repeat(20_000) + "]".repeat(20_000));
+    expect(unlessThrown(() => formatJson(deep))).toBe(unlessThrown(() => JSON.stringify(deep)));
+  });
+});
+
+it("stops using a replacer once values have no bigints", () => {
+  afterValuesWith();
+  for (let count = 0; count < 30; count++) formatJson("x".repeat(1000));
+  using stringify = vi.spyOn(JSON, "stringify");
+  formatJson(1);
+  expect(stringify.mock.calls).toEqual([[1]]);
 });
