@@ -240,5 +240,7 @@ function toJson(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString("base64");
   if (value instanceof Date) return value.toISOString();
   if (Array.isArray(value)) return value.map(toJson);
-  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, toJson(part)]));
+  const fields: Record<string, unknown> = { ...value };
+  for (const name of Object.keys(fields)) fields[name] = toJson(fields[name]);
+  return fields;
 }

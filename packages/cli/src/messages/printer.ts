@@ -9,6 +9,7 @@ import { counted, textOf } from "../terminal/text.ts";
 import { type Codec, encodesTo, RAW } from "./codec.ts";
 import { isOneLine } from "./lines.ts";
 import { schemaToJson } from "./schema-json.ts";
+import { timeOf } from "./time-text.ts";
 
 const NEWLINE = Buffer.from("\n");
 
@@ -31,6 +32,10 @@ export class Printer {
   /** The last schema that was printed in full, by type and version. */
   readonly #described = new Map<string, SchemaInfo>();
   readonly #warned = new WeakSet<Codec>();
+  /** The previous message's schema, which the next one usually shares. */
+  #previous:
+    | { readonly info: SchemaInfo; readonly schemaVersion: Buffer | undefined; readonly json: object }
+    | undefined;
   #isRawExact = true;
   #count = 0;
 
@@ -58,16 +63,19 @@ export class Printer {
   toJson(message: Message<Codec>): object {
     const { messageId, topic, publishTime, eventTime, orderingKey, properties, encryptionContext } = message;
     const key = keyOf(message);
+    const { value, valueBase64 } = this.#valueOf(message);
     return {
       messageId: messageId.toString(),
       topic,
       publishTime: timeOf(publishTime),
       eventTime: eventTime === undefined ? undefined : timeOf(eventTime),
-      ...(typeof key === "string" ? { key } : { keyBase64: key?.toString("base64") }),
+      key: typeof key === "string" ? key : undefined,
+      keyBase64: typeof key === "string" ? undefined : key?.toString("base64"),
       orderingKeyBase64: orderingKey?.toString("base64"),
       properties,
-      ...this.#valueOf(message),
-      disableReplication: (isLocalOnly(message) && properties["REAL_TOPIC"] !== undefined) || undefined,
+      value,
+      valueBase64,
+      disableReplication: (properties["REAL_TOPIC"] !== undefined && isLocalOnly(message)) || undefined,
       encrypted: encryptionContext?.isDecryptionFailed,
       schema: this.#schemaOf(message),
     };
@@ -125,14 +133,24 @@ export class Printer {
   #schemaOf(message: Message<Codec>): object | undefined {
     const { info } = codecOf(message).schema;
     if (info === undefined) return undefined;
+    const { schemaVersion } = message;
+    const previous = this.#previous;
+    if (previous?.info === info && schemaVersion && previous.schemaVersion?.equals(schemaVersion)) return previous.json;
     const { type } = info;
-    const version = message.schemaVersion && schemaVersionFromBytes(message.schemaVersion);
+    const version = schemaVersion && numberIfSafe(schemaVersionFromBytes(schemaVersion));
+    const json = { type, version };
+    this.#previous = { info, schemaVersion: schemaVersion && Buffer.from(schemaVersion), json };
     const last = this.#described.get(`${type} ${version}`);
     this.#described.set(`${type} ${version}`, info);
     // Two topics may use the same number for different schemas.
     const isKnown = last === info || (last !== undefined && isDeepStrictEqual(schemaToJson(last), schemaToJson(info)));
-    return isKnown ? { type, version } : { ...schemaToJson(info), version };
+    return isKnown ? json : { ...schemaToJson(info), version };
   }
+}
+
+/** Both print the same digits, but JSON without a bigint takes half the time. */
+function numberIfSafe(integer: bigint | undefined): bigint | number | undefined {
+  return Number.isSafeInteger(Number(integer)) ? Number(integer) : integer;
 }
 
 /** Prints a JSON payload itself, because parsing rounds its decimals. */
@@ -169,11 +187,6 @@ function codecOf(message: Message<Codec>): Codec {
   } catch {
     return RAW;
   }
-}
-
-/** A producer can set times that a Date cannot hold. */
-export function timeOf(ms: number): string | number {
-  return ms < Date.UTC(10_000) ? new Date(ms).toISOString() : ms;
 }
 
 /** Whether a message was published with `disableReplication`. */

@@ -1,5 +1,6 @@
 import type { Context } from "../../context.ts";
-import { Printer, timeOf } from "../../messages/printer.ts";
+import { Printer } from "../../messages/printer.ts";
+import { timeOf } from "../../messages/time-text.ts";
 import type { Row } from "../../terminal/text.ts";
 import { type DeadLetter, failureOf, isRawEntry } from "./failure.ts";
 import { Filter, type FilterFlags } from "./filter.ts";
