@@ -140,3 +140,21 @@ it("prints a definition again when another topic has the same version number", a
   }
   expect(schemas.map((line) => formatJson(line).includes("definition"))).toEqual([true, false, true]);
 });
+
+it("prints the same JSON line whether or not it can reuse the payload", async () => {
+  const value = await createCodec(anyJson.info);
+  const lines: string[] = [];
+  const terminal = { isJson: true, showProgress: IGNORE, lines: async (more: string[]) => void lines.push(...more) };
+  const [printer, reference] = [new Printer(terminal as unknown as Terminal), new Printer(terminal as unknown as Terminal)];
+  const decoy = ',"value":0';
+  const fields = { messageId: "", publishTime: 0, key: decoy, properties: { a: decoy, value: "0" }, value };
+  const check = async (payload: string, version: bigint): Promise<void> => {
+    const schemaVersion = Buffer.alloc(8);
+    schemaVersion.writeBigInt64BE(version);
+    const message = { ...fields, data: Buffer.from(payload), schemaVersion } as unknown as Message<Codec>;
+    await printer.print([message]);
+    expect(lines.at(-1)).toBe(formatJson(reference.toJson(message)));
+    expect(lines.at(-1)).toContain(`"version":${version}}`);
+  };
+  await fc.assert(fc.asyncProperty(json, fc.oneof(long, fc.constant(0n)), check));
+});

@@ -60,10 +60,9 @@ export class Printer {
     this.#count += messages.length;
   }
 
-  toJson(message: Message<Codec>): object {
+  toJson(message: Message<Codec>, { value, valueBase64 }: Value = this.#valueOf(message)): object {
     const { messageId, topic, publishTime, eventTime, orderingKey, properties, encryptionContext } = message;
     const key = keyOf(message);
-    const { value, valueBase64 } = this.#valueOf(message);
     return {
       messageId: messageId.toString(),
       topic,
@@ -88,11 +87,21 @@ export class Printer {
   }
 
   #line(message: Message<Codec>): string {
-    if (this.#terminal.isJson) return formatJson(this.toJson(message));
+    if (this.#terminal.isJson) return this.#jsonLine(message);
     const { publishTime, messageId, key, properties } = message;
     const pairs = [...(key === undefined ? [] : [["key", key]]), ...Object.entries(properties)];
     const details = pairs.length === 0 ? "" : `[${pairs.map((pair) => pair.join("=")).join(" ")}]  `;
     return `${timeOf(publishTime)}  ${messageId.toString()}  ${details}${this.valueText(message)}`;
+  }
+
+  #jsonLine(message: Message<Codec>): string {
+    const printed = this.#valueOf(message);
+    const isPayload = !message.isNull && printed.valueBase64 === undefined && isJson(message);
+    if (!isPayload) return formatJson(this.toJson(message, printed));
+    // The value formats as its payload, so it need not be formatted again. Properties are strings, and cannot match.
+    const line = formatJson(this.toJson(message, { value: 0 }));
+    const at = line.indexOf(',"value":0') + ',"value":'.length;
+    return line.slice(0, at) + message.data.toString() + line.slice(at + 1);
   }
 
   #bare(message: Message<Codec>): Buffer {
@@ -153,9 +162,13 @@ function numberIfSafe(integer: bigint | undefined): bigint | number | undefined 
   return Number.isSafeInteger(Number(integer)) ? Number(integer) : integer;
 }
 
+function isJson(message: Message<Codec>): boolean {
+  return codecOf(message).schema.info?.type === "JSON";
+}
+
 /** Prints a JSON payload itself, because parsing rounds its decimals. */
 function lineOf(message: Message<Codec>, value: unknown): string {
-  if (message.isNull || codecOf(message).schema.info?.type !== "JSON") return textOf(value);
+  if (message.isNull || !isJson(message)) return textOf(value);
   return message.data.toString().replace(/[\r\n][ \t]*/g, "");
 }
 

@@ -1,4 +1,5 @@
 const CONTROL = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+const PRINTABLE_ASCII = /^[ -~]*$/;
 const SHORT: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
 /**
@@ -6,6 +7,7 @@ const SHORT: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t"
  * example is `\u001b`. Only `--raw` into a pipe or file bypasses this.
  */
 export function escapeControls(text: string): string {
+  if (PRINTABLE_ASCII.test(text)) return text;
   return text.replace(CONTROL, (each) => SHORT[each] ?? `\\u${each.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 

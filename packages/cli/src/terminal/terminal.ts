@@ -33,7 +33,7 @@ export class Terminal {
   }
 
   lines(lines: readonly string[]): Promise<void> {
-    return this.write(lines.map((line) => `${escapeControls(line)}\n`).join(""));
+    return this.write([...lines.map(escapeControls), ""].join("\n"));
   }
 
   /** Prints a result as one line of JSON, or as text. */
