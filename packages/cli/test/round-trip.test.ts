@@ -145,7 +145,10 @@ it("prints the same JSON line whether or not it can reuse the payload", async ()
   const value = await createCodec(anyJson.info);
   const lines: string[] = [];
   const terminal = { isJson: true, showProgress: IGNORE, lines: async (more: string[]) => void lines.push(...more) };
-  const [printer, reference] = [new Printer(terminal as unknown as Terminal), new Printer(terminal as unknown as Terminal)];
+  const [printer, reference] = [
+    new Printer(terminal as unknown as Terminal),
+    new Printer(terminal as unknown as Terminal),
+  ];
   const decoy = ',"value":0';
   const fields = { messageId: "", publishTime: 0, key: decoy, properties: { a: decoy, value: "0" }, value };
   const check = async (payload: string, version: bigint): Promise<void> => {

@@ -74,7 +74,7 @@ export class Printer {
       properties,
       value,
       valueBase64,
-      disableReplication: (properties["REAL_TOPIC"] !== undefined && isLocalOnly(message)) || undefined,
+      disableReplication: (isLocalOnly(message) && properties["REAL_TOPIC"] !== undefined) || undefined,
       encrypted: encryptionContext?.isDecryptionFailed,
       schema: this.#schemaOf(message),
     };

@@ -10,10 +10,11 @@ import { checkDecodedSize, HEAP_BYTES } from "../limits/decoded-size.ts";
 export type JsonBigints = "lossy" | "unsafe" | "none";
 
 const MIN_UNSAFE_DIGITS = 16;
-/** The start of a string, or a number. The colon keeps an unquoted property name from being quoted. */
-const QUOTE_OR_NUMBER = /"|[\d-][\d.eE+-]*(?:\s*:)?/g;
-/** Punctuation, strings without escapes and short numbers. The limit bounds the stack of the regular expression. */
-const WITHOUT_LONGS = /(?:[^"\d-]+|"[^"\\]*"|[\d-][\d.eE+-]{0,14}(?![\d.eE+-])){0,999}/y;
+/**
+ * Skips punctuation, strings without escapes and short numbers, up to a limit that bounds the engine's stack. Then
+ * captures the start of a string, or a number. The colon keeps an unquoted property name from being quoted.
+ */
+const NEXT_TOKEN = /(?:[^"\d-]+|"[^"\\]*"|[\d-][\d.eE+-]{0,14}(?![\d.eE+-])){0,999}("|[\d-][\d.eE+-]*(?:\s*:)?|)/y;
 const LONG = /^-?[1-9]\d{15}\d*$/;
 /** Converting to a bigint takes more than linear time. */
 const MAX_DIGITS = 150_000;
@@ -43,7 +44,7 @@ export function parseJson(text: string, bigints: JsonBigints = "lossy"): unknown
   const marked = bigints !== "none" && mayHaveLong(text) ? markLongs(text, bigints) : text;
   if (marked === text) return parseBoundedJson(text);
   try {
-    return restoreLongs(parseBoundedJson(marked), (marked.length - text.length) / (MARK.length + 2));
+    return restoreLongs(parseBoundedJson(marked));
   } catch (error) {
     // Marks shift the columns, so throw the original text's error.
     if (error instanceof SyntaxError) parseBoundedJson(text);
@@ -73,30 +74,23 @@ function markLongs(text: string, bigints: JsonBigints): string {
   let marked = "";
   let copied = 0;
   let count = 0;
-  let at = 0;
-  for (let match = nextToken(text, at); match !== null; match = nextToken(text, at)) {
-    const part = match[0];
-    at = part === '"' ? endOfJsonString(text, match.index) : match.index + part.length;
-    if (
+  for (let at = 0; at < text.length; ) {
+    NEXT_TOKEN.lastIndex = at;
+    const part = NEXT_TOKEN.exec(text)?.[1] ?? "";
+    at = NEXT_TOKEN.lastIndex;
+    if (part === '"') at = endOfJsonString(text, at - 1);
+    else if (
       LONG.test(part) &&
       (bigints === "lossy" ? String(Number(part)) !== part : !Number.isSafeInteger(Number(part)))
     ) {
       checkDigits(part);
       // Each mark adds several pieces to the string.
       checkDecodedSize("the JSON value", 2 * text.length + ++count * 4 * HEAP_BYTES.object);
-      marked += `${text.slice(copied, match.index)}"${MARK}${part}"`;
+      marked += `${text.slice(copied, at - part.length)}"${MARK}${part}"`;
       copied = at;
     }
   }
   return marked + text.slice(copied);
-}
-
-/** Returns the next number or opening quote that needs a closer look. */
-function nextToken(text: string, from: number): RegExpExecArray | null {
-  WITHOUT_LONGS.lastIndex = from;
-  WITHOUT_LONGS.test(text);
-  QUOTE_OR_NUMBER.lastIndex = WITHOUT_LONGS.lastIndex;
-  return QUOTE_OR_NUMBER.exec(text);
 }
 
 function checkDigits(integer: string): string {
@@ -105,18 +99,14 @@ function checkDigits(integer: string): string {
 }
 
 /** A reviver would recurse, and overflow the stack on deeply nested input. */
-function restoreLongs(value: unknown, count: number): unknown {
+function restoreLongs(value: unknown): unknown {
   const root = { value };
-  let left = count;
   const pending: Record<string, unknown>[] = [root];
-  for (let parent = pending.pop(); parent !== undefined && left > 0; parent = pending.pop()) {
+  for (let parent = pending.pop(); parent !== undefined; parent = pending.pop()) {
     for (const key of Array.isArray(parent) ? parent.keys() : Object.keys(parent)) {
       const child = parent[key];
       if (typeof child === "object" && child !== null) pending.push(child as Record<string, unknown>);
-      else if (typeof child === "string" && child.startsWith(MARK)) {
-        parent[key] = BigInt(child.slice(MARK.length));
-        left--;
-      }
+      else if (typeof child === "string" && child.startsWith(MARK)) parent[key] = BigInt(child.slice(MARK.length));
     }
   }
   return root.value;
@@ -147,8 +137,7 @@ export function toJsonText(value: unknown): string | undefined {
   }
   if (marked === undefined) return undefined;
   const text = marked.replace(MARKED, "$1");
-  replacerCredit += text === marked ? -text.length : text.length + THROW_COST;
-  replacerCredit = Math.min(replacerCredit, MAX_CREDIT);
+  replacerCredit = Math.min(replacerCredit + (text === marked ? -text.length : text.length + THROW_COST), MAX_CREDIT);
   return text;
 }
 
