@@ -74,7 +74,7 @@ function markLongs(text: string, bigints: JsonBigints): string {
   let marked = "";
   let copied = 0;
   let count = 0;
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     NEXT_TOKEN.lastIndex = at;
     const part = NEXT_TOKEN.exec(text)?.[1] ?? "";
     at = NEXT_TOKEN.lastIndex;
