@@ -14,7 +14,7 @@ const MIN_UNSAFE_DIGITS = 16;
  * Skips punctuation, strings without escapes and short numbers, up to a limit that bounds the engine's stack. Then
  * captures the start of a string, or a number. The colon keeps an unquoted property name from being quoted.
  */
-const NEXT_TOKEN = /(?:[^"\d-]+|"[^"\\]*"|[\d-][\d.eE+-]{0,14}(?![\d.eE+-])){0,999}("|[\d-][\d.eE+-]*(?:\s*:)?|)/y;
+const NEXT_TOKEN = /(?:[^"\d-]+|"[^"\\]*"|[\d-][\d.eE+-]{0,14}(?![\d.eE+-])){0,99}("|[\d-][\d.eE+-]*(?:\s*:)?|)/y;
 const LONG = /^-?[1-9]\d{15}\d*$/;
 /** Converting to a bigint takes more than linear time. */
 const MAX_DIGITS = 150_000;
@@ -127,20 +127,19 @@ export function toJsonText(value: unknown): string | undefined {
     if (!expectsBigint) return JSON.stringify(value);
     marked = JSON.stringify(value, markBigint);
   } catch (error) {
-    // Newer engines serialise any depth, but only without a replacer.
-    if (expectsBigint && error instanceof RangeError && error.message.includes("stack")) {
+    if (!expectsBigint) marked = JSON.stringify(value, markBigint);
+    else if (error instanceof RangeError && error.message.includes("stack")) {
+      // Newer engines serialise any depth, but only without a replacer.
       replacerCredit = 0;
       return toJsonText(value);
     }
-    if (!expectsBigint) marked = JSON.stringify(value, markBigint);
     if (!marked?.includes(MARK)) throw error;
   }
-  if (marked === undefined) return undefined;
+  if (!marked) return marked;
   const text = marked.replace(MARKED, "$1");
   replacerCredit = Math.min(replacerCredit + (text === marked ? -text.length : text.length + THROW_COST), MAX_CREDIT);
   return text;
 }
 
-function markBigint(_key: string, part: unknown): unknown {
-  return typeof part === "bigint" ? MARK + checkDigits(`${part}`) : part;
-}
+const markBigint = (_key: string, part: unknown): unknown =>
+  typeof part === "bigint" ? MARK + checkDigits(`${part}`) : part;

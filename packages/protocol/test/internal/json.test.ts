@@ -38,7 +38,7 @@ describe("JSON", () => {
   });
 
   it("finds a long after any number of tokens", () => {
-    for (const count of [498, 499, 500, 300_000]) {
+    for (const count of [48, 49, 50, 300_000]) {
       const items = parseJson(`[${'"a",1,'.repeat(count)}9007199254740993]`) as unknown[];
       expect(items.at(-1)).toBe(9_007_199_254_740_993n);
     }
