@@ -1,6 +1,4 @@
 // Decides what an event stream, a pull route and the gateway send of a message whose topic has a definition.
-import { isDeepStrictEqual } from "node:util";
-import type { MessageId } from "@pulsewire/protocol";
 import {
   asBuffer,
   formatJson,
@@ -30,12 +28,12 @@ type Source = Pick<Message<unknown>, "topic" | "messageId">;
 
 interface Result {
   readonly schema: Schema<unknown>;
-  /** A default may differ between two messages with the same text. */
-  readonly id: MessageId;
+  /** The stored JSON, because messages of two topics can have the same id. */
+  readonly text: string;
   readonly changed: Buffer | undefined;
 }
 
-/** By stored JSON. Clients that have a reader each get the same messages at about the same time. */
+/** By message id. Clients that have a reader each get the same messages at about the same time. */
 const recent = new Map<string, Result>();
 let recentBytes = 0;
 let timer: NodeJS.Timeout | undefined;
@@ -81,17 +79,21 @@ export function shownRow(schema: Schema<unknown>, row: unknown, encoded: Buffer)
 
 /** Returns what {@link shownPayload} has just made of the same message, which is therefore valid and not null. */
 export function recentPayload(schema: Schema<unknown>, stored: Buffer, { messageId }: Source): Buffer | undefined {
-  const known = stored.length < MAX_RECENT_BYTES && isJsonSchema(schema) ? recent.get(stored.toString()) : undefined;
-  return known?.schema === schema && known.id.equals(messageId) ? (known.changed ?? stored) : undefined;
+  const known = recent.get(keyOf(messageId));
+  return known?.schema === schema && known.text === stored.toString() ? (known.changed ?? stored) : undefined;
 }
 
-function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer, { topic, messageId: id }: Source): Buffer {
+function keyOf({ ledger, entry, partitionIndex, batchIndex }: Source["messageId"]): string {
+  return `${ledger}:${entry}:${partitionIndex}:${batchIndex}`;
+}
+
+function shownJson(schema: Schema<unknown>, value: unknown, stored: Buffer, { topic, messageId }: Source): Buffer {
   const text = stored.toString();
   const changed = changedJson(schema, value, text);
   // All messages of a non-persistent topic have the same id.
   if (value === null || isNonPersistent(topic)) return changed ?? stored;
   recentBytes += ENTRY_BYTES + 2 * text.length + (changed?.length ?? 0);
-  recent.set(text, { schema, id, changed });
+  recent.set(keyOf(messageId), { schema, text, changed });
   timer ??= setTimeout(forgetRecent, MAX_RECENT_MS).unref();
   if (recentBytes > MAX_RECENT_BYTES) forgetRecent();
   return changed ?? stored;
@@ -110,12 +112,27 @@ function changedJson(schema: Schema<unknown>, value: unknown, text: string): Buf
   const json = formatJson(shown);
   if (json === text) return undefined;
   const fields = parseJson(text, "unsafe");
+  // Often only the white space or the order of the fields differs.
+  if (isSameJson(fields, shown)) return undefined;
   const mark = hiddenFieldsMark(fields, shown);
   // A caller in another language may need all the digits of a decimal.
-  if (mark === "" && isDeepStrictEqual(fields, parseJson(json, "unsafe"))) return undefined;
+  if (mark === "" && isSameJson(fields, parseJson(json, "unsafe"))) return undefined;
   const validator = exposedValidatorOf(schema)?.validation.validator;
   if (!hasValidator(schema) || (validator && readsBack(shown, json, planOf(validator), schema)))
     return Buffer.from(json + mark);
   // A page runs the validator again, and `encode` throws if that would change the value.
   return Buffer.concat([schema.encode(shown), Buffer.from(mark)]);
+}
+
+/** Whether a value is plain data that equals parsed JSON, in any order of fields. */
+function isSameJson(parsed: unknown, value: unknown): boolean {
+  if (!isContainer(parsed) || !isContainer(value)) return Object.is(parsed, value);
+  if (Object.getPrototypeOf(parsed) !== Object.getPrototypeOf(value)) return false;
+  if (Array.isArray(parsed))
+    return parsed.length === value["length"] && parsed.every((item, index) => isSameJson(item, value[index]));
+  const names = Object.keys(value);
+  return (
+    names.length === Object.keys(parsed).length &&
+    names.every((name) => Object.hasOwn(parsed, name) && isSameJson(parsed[name], value[name]))
+  );
 }

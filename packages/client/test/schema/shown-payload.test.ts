@@ -25,6 +25,22 @@ it("sends JSON without hidden fields as it is stored", () => {
   expect(show(schemaOf(z.object({ at: z.date(), n: z.number() })), text)).toBe(text);
 });
 
+it.each<[string, z.ZodType, string, string]>([
+  ["a shorter list", z.array(z.int()).transform((list) => list.slice(0, 1)), "[1, 2]", "[1]"],
+  ["a longer list", z.array(z.int()).transform((list) => [list[0], 2]), "[1]", "[1,2]"],
+  ["a default", z.object({ a: z.int(), b: z.int().default(2) }), '{"a": 1}', '{"a":1,"b":2}'],
+  ["an unset field for a hidden one", z.object({}).transform(() => ({ b: undefined })), '{"a": 1}', "{}"],
+  ["a list for an object", z.unknown().transform(() => []), "{ }", "[]"],
+])("writes the JSON again for %s", (_name, validator, stored, expected) => {
+  expect(show(schemaOf(validator), stored).trimEnd()).toBe(expected);
+});
+
+it("keeps the results of two topics' messages with the same id apart", () => {
+  const schema = schemaOf(z.object({ id: z.int() }));
+  expect(show(schema, '{"id":1,"card":"4111"}').trimEnd()).toBe('{"id":1}');
+  expect(show(schema, '{"id":2,"card":"4111"}', 0, "persistent://a/b/d").trimEnd()).toBe('{"id":2}');
+});
+
 it("sends what a transform leaves of a field, unless a page would transform that again", () => {
   const masked = schemaOf(z.object({ card: z.string().transform((card) => card.slice(-4)) }));
   expect(show(masked, '{"card":"4111 1234"}')).toBe('{"card":"1234"}');
@@ -48,7 +64,7 @@ it("keeps the results of two schemas, and of two messages with the same text, ap
 it("forgets earlier results once they take a mebibyte", () => {
   const schema = schemaOf(z.object({ id: z.string().default(() => randomUUID()) }));
   const first = show(schema, "{}");
-  show(schema, JSON.stringify({ padding: "x".repeat(600_000) }));
+  show(schema, JSON.stringify({ padding: "x".repeat(600_000) }), 1);
   expect(show(schema, "{}")).not.toBe(first);
 });
 
@@ -62,6 +78,20 @@ it("follows an Avro definition of JSON through arrays, maps and unions", () => {
   const text = '{"list":[{"n":1,"card":"4111"}],"map":{"a":{"n":2,"card":"4111"}}}';
   expect(show(schema, text).trimEnd()).toBe('{"list":[{"n":1}],"map":{"a":{"n":2}}}');
   expect(() => show(schema, JSON.stringify(text))).toThrow("has a string where its definition has none");
+});
+
+it("follows a deep value through a union of recursive records that share a field", () => {
+  const next = (other: unknown) => ({ name: "next", type: ["null", "Sum", other] });
+  const product = { type: "record", name: "Product", fields: [next("Product"), { name: "n", type: "int" }] };
+  const schema: Schema<unknown> = Schema.json({ definition: { type: "record", name: "Sum", fields: [next(product)] } });
+  const nested = (innermost: string) => `${'{"next":'.repeat(40)}${innermost}${"}".repeat(40)}`;
+  expect(show(schema, nested('{"next":null,"n":1,"card":"4111"}')).trimEnd()).toBe(nested('{"next":null,"n":1}'));
+});
+
+it("keeps a map's entry that is named __proto__", () => {
+  const fields = [{ name: "map", type: { type: "map", values: "int" } }];
+  const schema: Schema<unknown> = Schema.json({ definition: { type: "record", name: "Order", fields } });
+  expect(show(schema, '{"map":{"__proto__":1},"card":"4111"}').trimEnd()).toBe('{"map":{"__proto__":1}}');
 });
 
 const line = z.object({ id: z.int() });
