@@ -8,6 +8,7 @@ import type { Problem } from "./problem.ts";
 const REPLACEMENT = "\uFFFD";
 const GARBLED = "U+FFFD may have replaced bytes that are not UTF-8";
 const ROUNDED = "an integer beyond 2^53 may have been rounded";
+const MIN_DIGITS = 16;
 const LONG_DIGITS = /\d{16,}/g;
 const JSON_START = /^\s*[[{]/;
 const OBJECT_START = /^[\s[]*\{\s*"/;
@@ -45,8 +46,9 @@ export function damageCheckOf(parsed: ParsedBody): DamageCheck | undefined {
     const message = `${doubt}; ${remedy}`;
     return path && schemaMismatch(new InvalidValueError(message, [{ message, path }]));
   };
+  const roundedIn = isLossless ? undefined : roundedFinder(parsed);
   return (part) => {
-    const rounded = isLossless ? undefined : roundedIn(part, parsed);
+    const rounded = roundedIn?.(part);
     if (rounded !== undefined) return problemAt((leaf) => leaf === rounded, ROUNDED);
     return findLeaf(part, isGarbled) === undefined || wasUtf8?.() ? undefined : problemAt(isGarbled, GARBLED);
   };
@@ -61,30 +63,57 @@ function isGarbled(leaf: unknown): boolean {
   return typeof leaf === "string" && leaf.includes(REPLACEMENT);
 }
 
-/** Returns a large integer of the body that the part holds as a number, as a bigint, or in a string or bytes. */
-function roundedIn(part: unknown, { body, raw }: ParsedBody): number | undefined {
-  const forms = new Map<unknown, number>();
-  const exact: string[][] = [];
-  findLeaf([body, raw], (leaf) => {
-    exact.push(digitsIn(leaf));
-    if (!mayBeRounded(leaf)) return false;
-    const size = Math.abs(leaf);
-    for (const form of [leaf, BigInt(leaf), `${size}`, `${BigInt(size)}`]) forms.set(form, leaf);
+/**
+ * Returns a function that finds a large integer of the body in a part: as a number, as a bigint, or in a string or bytes.
+ * Most parts have no such form, so it searches the body only when needed.
+ */
+function roundedFinder({ body, raw }: ParsedBody): (part: unknown) => number | undefined {
+  let integers: ReadonlySet<unknown> | undefined;
+  let exact: ReadonlySet<unknown> | undefined;
+  const inBody = (integer: number): number | undefined => {
+    if (!mayBeRounded(integer)) return undefined;
+    integers ??= collect([body, raw], (leaf, found) => mayBeRounded(leaf) && found.add(leaf));
+    return integers.has(integer) ? integer : undefined;
+  };
+  const ofDigits = (digits: string): number | undefined => {
+    const size = Number(digits);
+    if (!mayBeRounded(size) || (digits !== `${size}` && digits !== `${BigInt(size)}`)) return undefined;
+    const integer = inBody(size) ?? inBody(-size);
+    if (integer === undefined) return undefined;
+    // Some APIs repeat an id as a string, which no parser changes.
+    exact ??= collect([body, raw], (leaf, found) => {
+      for (const each of digitsIn(leaf)) found.add(each);
+    });
+    return exact.has(digits) ? undefined : integer;
+  };
+  return (part) => {
+    let found: number | undefined;
+    findLeaf(part, (leaf) => {
+      if (typeof leaf === "number") found = inBody(leaf);
+      else if (typeof leaf === "bigint") found = isNumberOf(Number(leaf), leaf) ? inBody(Number(leaf)) : undefined;
+      else for (const digits of digitsIn(leaf)) found ??= ofDigits(digits);
+      return found !== undefined;
+    });
+    return found;
+  };
+}
+
+function isNumberOf(number: number, integer: bigint): boolean {
+  return mayBeRounded(number) && BigInt(number) === integer;
+}
+
+function collect(value: unknown, add: (leaf: unknown, found: Set<unknown>) => unknown): ReadonlySet<unknown> {
+  const found = new Set();
+  findLeaf(value, (leaf) => {
+    add(leaf, found);
     return false;
-  });
-  // Some APIs repeat an id as a string, which no parser changes.
-  for (const digits of exact.flat()) forms.delete(digits);
-  let found: number | undefined;
-  findLeaf(part, (leaf) => {
-    found = forms.get([leaf, ...digitsIn(leaf)].find((form) => forms.has(form)));
-    return found !== undefined;
   });
   return found;
 }
 
 function digitsIn(leaf: unknown): string[] {
   const text = leaf instanceof Uint8Array ? Buffer.from(leaf).toString("latin1") : leaf;
-  return (typeof text === "string" && text.match(LONG_DIGITS)) || [];
+  return (typeof text === "string" && text.length >= MIN_DIGITS && text.match(LONG_DIGITS)) || [];
 }
 
 /**

@@ -57,6 +57,16 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     expect(await publish([json], way, LONG)).toMatchObject({ status: 422, errors });
   });
 
+  it.each<[string, (id: number) => unknown]>([
+    ["its printed digits", (id) => `${id}`],
+    ["its exact digits", (id) => `${BigInt(id)}`],
+    ["a bigint", BigInt],
+  ])("refuses a negative rounded integer as %s", async (_, convert) => {
+    const route = { body: ({ body }: Request) => ({ id: convert(body.id) }) };
+    expect(await publish([json], route, '{"id":-1152921504606846977}')).toMatchObject({ status: 422 });
+  });
+
+  const near = { body: () => [9007199254740993n, "9007199254740993", "09007199254740992"] };
   const ids = z.object({ id: z.bigint(), ids: z.array(z.coerce.bigint()), size: z.number() });
   const wrapped = { "~standard": z.object({ n: z.number() })["~standard"] };
   const alike = '{"id":1152921504606847000,"ids":[-1152921504606847000],"size":1152921504606847000}';
@@ -65,6 +75,7 @@ describe.each(EXPRESS_VERSIONS)("with Express $version", ({ framework }) => {
     ["safe and huge numbers", [json], {}, '{"n":9007199254740991,"mass":5e+24}'],
     ["other fields than a large integer", [json], picked, LONG, '{"name":"a"}'],
     ["an id that the body also has as a string", [json], picked, twice, '{"name":"9007199254740994"}'],
+    ["ids that only round to one of the body", [json], near, LONG, `[${ID},"${ID}","09007199254740992"]`],
     ["a raw body with large integers", [keeping], { body: "raw" }, `[${ID},9007199254740994]`],
     ["a large integer after losslessJson()", lossless, { key: id }, LONG],
     ["an id that a number prints alike, for validate", lossless, { validate: ids }, alike],
