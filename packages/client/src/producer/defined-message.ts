@@ -1,9 +1,10 @@
-import { checkTenant, type ValidatingEncode } from "@pulsewire/protocol/internal";
+import type { ValidatingEncode } from "@pulsewire/protocol/internal";
 import { InvalidMessageError } from "../errors.ts";
-import { ENCODED, MEMBER, type Tenancy } from "../hidden-options/sending.ts";
+import { ENCODED, type EncodedValue, MEMBER, type Tenancy } from "../hidden-options/sending.ts";
 import { groupOrderingKey, isKeyGroup, keyGroupsOn } from "../key-groups.ts";
 import { type EncodedMessage, encodedWith, toSchemaError } from "./outgoing-message.ts";
 import type { ResolvedProducerOptions } from "./producer-options.ts";
+import { memberOf } from "./tenants/member-of.ts";
 
 /**
  * Gives a message the key, the key group and the tenant of its topic definition. They come from the validated value, and
@@ -18,13 +19,17 @@ export function withDefinedKey<T>(message: EncodedMessage<T>, options: ResolvedP
   if (message.value !== null && message.schema !== undefined && message.schema !== schema) {
     throw new InvalidMessageError("schema must be omitted, because the topic definition sets it");
   }
-  let output: unknown = message.value;
-  if (tenancy !== undefined && output !== null) ({ message, output } = withTenant(message, tenancy, options));
-  if (definition.encodeWithKey === undefined) return message;
+  const tenant = tenancy && message.value !== null ? encodeForTenant(message, tenancy, options) : undefined;
   // In a class, these may be getters, which spreading skips.
   const { value, properties, eventTime } = message;
-  let encoded = value === null ? undefined : encodedWith(schema, message);
-  // withTenant() encodes without a key.
+  if (definition.encodeWithKey === undefined) {
+    if (tenant === undefined) return message;
+    const { encoded, member } = tenant;
+    return { ...message, value, key: message.key, properties, eventTime, [ENCODED]: encoded, [MEMBER]: member };
+  }
+  const output = tenant ? tenant.output : value;
+  let encoded = value === null ? undefined : (tenant?.encoded ?? encodedWith(schema, message));
+  // encodeForTenant() encodes without a key.
   const hasOtherKey = message.key === undefined ? tenancy !== undefined : message.key !== encoded?.key;
   if (value !== null && (encoded === undefined || hasOtherKey)) {
     try {
@@ -37,7 +42,9 @@ export function withDefinedKey<T>(message: EncodedMessage<T>, options: ResolvedP
   }
   const { key } = encoded ?? message;
   const orderingKey = orderingKeyOf(key, message.orderingKey, keyGroupsOn(topic, definition));
-  return { ...message, value, properties, eventTime, orderingKey, key, [ENCODED]: encoded };
+  const keyed = { ...message, value, properties, eventTime, orderingKey, key, [ENCODED]: encoded };
+  if (tenant !== undefined) keyed[MEMBER] = tenant.member;
+  return keyed;
 }
 
 function checkFamilyMessage<T>(message: EncodedMessage<T>, topic: string): void {
@@ -51,23 +58,20 @@ function checkFamilyMessage<T>(message: EncodedMessage<T>, topic: string): void 
 }
 
 /** Chooses the member of a family, or checks that the value belongs to this one. Also returns the validated value. */
-function withTenant<T>(
+function encodeForTenant<T>(
   message: EncodedMessage<T>,
-  { parts, family }: Tenancy,
+  tenancy: Tenancy,
   { topic, schema }: ResolvedProducerOptions<T>,
-): { readonly message: EncodedMessage<T>; readonly output: unknown } {
-  // In a class, these may be getters, which spreading skips.
-  const { value, key, properties, eventTime } = message;
+): { readonly encoded: EncodedValue<T> | undefined; readonly member: string; readonly output: unknown } {
+  const { value } = message;
   try {
     const known = encodedWith(schema, message);
     const validated = known ? undefined : (schema.encode as ValidatingEncode).withOutput?.(value);
     const output = validated ? validated.output : value;
     // A schema without a validator must refuse a value before `of` reads it.
     const payload = (known ?? validated)?.payload ?? (schema.split ? undefined : schema.encode(value as T));
-    checkTenant(parts, topic, output);
-    const member = parts.topicPer && family?.for(parts.topicPer.of(output)).name;
-    const result = payload && { schema, value: value as T, payload, key: known?.key };
-    return { message: { ...message, value, key, properties, eventTime, [ENCODED]: result, [MEMBER]: member }, output };
+    const encoded = payload && { schema, value: value as T, payload, key: known?.key };
+    return { encoded, member: memberOf(tenancy, topic, output), output };
   } catch (error) {
     throw toSchemaError(error);
   }

@@ -1,0 +1,25 @@
+import { checkTenant } from "@pulsewire/protocol/internal";
+import type { Tenancy } from "../../hidden-options/sending.ts";
+
+const MAX_KNOWN_IDS = 4096;
+
+/** Each producer's topics by tenant id, because escaping an id and naming its topic cost as much as the rest of a send. */
+const known = new WeakMap<Tenancy, Map<unknown, string>>();
+
+/**
+ * Returns the topic for a validated value: its tenant's for a family, and otherwise the producer's own.
+ *
+ * @throws TypeError for an invalid id or for another tenant's value; or what `topicPer.of` throws
+ */
+export function memberOf(tenancy: Tenancy, topic: string, value: unknown): string {
+  const { parts, family } = tenancy;
+  const id = parts.topicPer?.of(value);
+  const members = known.get(tenancy) ?? new Map<unknown, string>();
+  let member = members.get(id);
+  if (member !== undefined) return member;
+  checkTenant(parts, topic, value);
+  member = family?.for(id as string).name ?? topic;
+  if (members.size === MAX_KNOWN_IDS) members.clear();
+  known.set(tenancy, members.set(id, member));
+  return member;
+}
