@@ -146,7 +146,11 @@ export function withoutIdentity(properties: Properties): Properties {
 
 /** Removes the properties that retrying and dead-lettering add. */
 export function withoutFailureProperties(properties: Properties): Record<string, string> {
-  return Object.fromEntries(Object.entries(properties).filter(([name]) => !FAILURE_PROPERTY.test(name)));
+  return Object.fromEntries(Object.entries(properties).filter(([name]) => !isFailureProperty(name)));
+}
+
+export function isFailureProperty(name: string): boolean {
+  return FAILURE_PROPERTY.test(name);
 }
 
 /** A producer stores an id if its name and sequence id may repeat. The messages of a forwarded batch cannot see that id. */

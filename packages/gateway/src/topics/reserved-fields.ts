@@ -1,5 +1,5 @@
 // Decides which fields of a message are the services' own, so that a caller cannot set them.
-import { withoutFailureProperties } from "@pulsewire/client/internal";
+import { isFailureProperty } from "@pulsewire/client/internal";
 import type { Publish } from "@pulsewire/protocol/websocket";
 
 type Properties = Publish["properties"];
@@ -15,14 +15,12 @@ const TRACE_PROPERTY =
 
 /** Removes the properties of requests, retries, dead letters, schemas and message identity. */
 export function withoutOwnProperties(properties: Properties): Properties {
-  return without(withoutFailureProperties(properties), OWN_PROPERTY);
+  return without(properties, isOwn);
 }
 
 /** Removes every property that a service acts on. */
 export function withoutReservedProperties(properties: Properties): Properties {
-  // Most publishes have no properties.
-  if (Object.keys(properties).length === 0) return properties;
-  return without(withoutOwnProperties(properties), TRACE_PROPERTY);
+  return without(properties, isReserved);
 }
 
 /** Keeps a caller from taking a service's producer name, and with it the service's sequence ids and message ids. */
@@ -30,6 +28,16 @@ export function callerProducerName(name: string | undefined): string | undefined
   return name === undefined ? undefined : `${NAME_PREFIX}${name}`;
 }
 
-function without(properties: Properties, pattern: RegExp): Properties {
-  return Object.fromEntries(Object.entries(properties).filter(([name]) => !pattern.test(name)));
+function isOwn(name: string): boolean {
+  return OWN_PROPERTY.test(name) || isFailureProperty(name);
+}
+
+function isReserved(name: string): boolean {
+  return isOwn(name) || TRACE_PROPERTY.test(name);
+}
+
+function without(properties: Properties, isDropped: (name: string) => boolean): Properties {
+  // Most publishes have no such property.
+  if (!Object.keys(properties).some(isDropped)) return properties;
+  return Object.fromEntries(Object.entries(properties).filter(([name]) => !isDropped(name)));
 }
