@@ -1,4 +1,5 @@
 import type { MessageId } from "@pulsewire/protocol";
+import { RingQueue } from "../../util/ring-queue.ts";
 import type { EntryPosition } from "../entry-map.ts";
 
 /** Exceeding it can cause redeliveries, never a loss. */
@@ -11,6 +12,8 @@ const MAX_TRACKED = 100_000;
 export class ReceivedRetries {
   /** An acknowledged message keeps its place, without an id, because a cumulative acknowledgement may still name it. */
   readonly #ids: Map<string, MessageId | undefined> = new Map();
+  /** The keys, oldest first. To find a Map's first key, V8 scans past all that were deleted before it. */
+  #order: RingQueue<string> = new RingQueue();
 
   get records(): number {
     return this.#ids.size;
@@ -21,16 +24,14 @@ export class ReceivedRetries {
     // The broker has rewound, and the application may have discarded what it had received.
     if (this.#ids.has(key)) this.clear();
     this.#ids.set(key, id);
-    if (this.#ids.size > MAX_TRACKED) this.#ids.delete(this.#ids.keys().next().value ?? key);
+    this.#order.push(key);
+    if (this.#ids.size > MAX_TRACKED) this.#forgetOldest();
   }
 
   delete(position: EntryPosition, batchIndex: number): void {
     const key = keyOf(position, batchIndex);
     if (this.#ids.has(key)) this.#ids.set(key, undefined);
-    for (const [first, id] of this.#ids) {
-      if (id !== undefined) return;
-      this.#ids.delete(first);
-    }
+    while (this.#ids.size > 0 && this.#ids.get(this.#order.peek() ?? "") === undefined) this.#forgetOldest();
   }
 
   /** Returns the unacknowledged messages that were received before this one. There are none if it is not tracked. */
@@ -38,8 +39,9 @@ export class ReceivedRetries {
     const last = keyOf(position, batchIndex);
     const earlier: MessageId[] = [];
     if (!this.#ids.has(last)) return earlier;
-    for (const [key, id] of this.#ids) {
+    for (const key of this.#order) {
       if (key === last) break;
+      const id = this.#ids.get(key);
       if (id !== undefined) earlier.push(id);
     }
     return earlier;
@@ -47,6 +49,11 @@ export class ReceivedRetries {
 
   clear(): void {
     this.#ids.clear();
+    this.#order = new RingQueue();
+  }
+
+  #forgetOldest(): void {
+    this.#ids.delete(this.#order.shift() ?? "");
   }
 }
 
