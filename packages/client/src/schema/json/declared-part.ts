@@ -62,7 +62,7 @@ function rootOf(definition: AvroSchema): () => Place {
 
   function sharedPlace(types: readonly AvroSchema[]): Place {
     for (const type of types) if (!ids.has(type)) ids.set(type, ids.size);
-    const key = String(types.map((type) => ids.get(type)).sort());
+    const key = String(types.map((type) => ids.get(type) ?? 0).sort((a, b) => a - b));
     const place = places.get(key) ?? newPlace(types);
     places.set(key, place);
     return place;
