@@ -1,6 +1,7 @@
 // A NestJS controller publishes the result of its pipe, so the validator gets its own output.
 import { isDate } from "node:util/types";
 import type { DefinitionParts } from "@pulsewire/protocol/internal";
+import { planOf } from "../schema/plan/planner.ts";
 import { findLeaf } from "../util/find-leaf.ts";
 import { schemaMismatch } from "./body-problems.ts";
 import { type AcceptedBody, checkBody } from "./check-body.ts";
@@ -19,6 +20,8 @@ export function secondValidationProblemOf(
   body: unknown,
   { value, payload }: AcceptedBody,
 ): Problem | undefined {
+  // A pure validator keeps its own output, and formatting each date again would be slow.
+  if (definition.validator && planOf(definition.validator).survives?.(value, undefined)) return undefined;
   if (findLeaf(value, isDate) === undefined) return undefined;
   try {
     if (Buffer.compare(definition.schema.encode(value), payload) === 0) return undefined;
