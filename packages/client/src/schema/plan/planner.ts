@@ -1,14 +1,12 @@
 // The shortcuts that the client takes for a validator.
 import {
   formatJson,
-  isContainer,
   OWN_VALUE,
   type Plan,
   resultOf,
   type StandardValidator,
   smallLengthOf,
   toJson,
-  unlessThrown,
   type Validation,
   validate,
   validatedJson,
@@ -42,15 +40,9 @@ export function planOf(validator: StandardValidator): ValidatorPlan {
     },
     write(validation, value, read) {
       const jsonOf = quickWalk(value, OWN_VALUE) ? convertedToJson : toJson;
-      let result = plan.survives && jsonOf(validation, value);
+      const result = plan.survives && jsonOf(validation, value);
       if (result && result[0].length <= MAX_UNPROVEN_LENGTH && plan.survives?.(result[1], result[2])) return result;
-      const input = unlessThrown(() => formatJson(value));
-      const isPlain = input !== undefined && isPlainJson(value);
-      result ??= jsonOf(validation, value);
-      // If the JSON is unchanged, a consumer would parse exactly what was just validated.
-      return isPlain && result[2] === value && result[0] === input
-        ? result
-        : validatedJson(validation, value, read, input, result);
+      return validatedJson(validation, value, read, result ? () => result : jsonOf);
     },
   };
   plans.set(validator, plan);
@@ -61,18 +53,4 @@ export function planOf(validator: StandardValidator): ValidatorPlan {
 function convertedToJson({ validator, maxValidationBytes }: Validation, value: unknown): ReturnType<typeof toJson> {
   const output = validate(validator, value, maxValidationBytes);
   return [formatJson(output), output, value];
-}
-
-/** Whether parsing a value's JSON certainly gives the same value. */
-function isPlainJson(value: unknown): boolean {
-  if (typeof value === "number") return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
-  if (!isContainer(value)) return value === null || typeof value === "string" || typeof value === "boolean";
-  if (value["toJSON"] !== undefined) return false;
-  if (Array.isArray(value)) {
-    for (const item of value) if (!isPlainJson(item)) return false;
-    return true;
-  }
-  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
-  for (const key in value) if (!isPlainJson(value[key])) return false;
-  return true;
 }

@@ -8,7 +8,8 @@ import type { Container, Part, Place } from "./structure.ts";
 export function keysOf({ isArray, parts }: Container, part: Part, value: Fields): readonly (string | number)[] {
   if (!part.isRest) return [part.key];
   if (isArray) return [...Object(value).keys()].slice(parts.length);
-  return Object.keys(value).filter((key) => !parts.some((each) => each.key === key) && (part.hasKey?.(key) ?? true));
+  const named = new Set(parts.map(({ key }) => key));
+  return Object.keys(value).filter((key) => !named.has(key) && (part.hasKey?.(key) ?? true));
 }
 
 /**
