@@ -17,7 +17,7 @@ export interface Case
     | "ordering"
     | "perSecond"
     | "concurrency"
-    | "receiverQueueSize"
+    | "consumer"
     | "handlerMs"
     | "awaitsAcks"
   > {
@@ -69,6 +69,7 @@ const partitioned = { ...produce, partitions: 16 } as const;
 /** Both Pulsewire and Java keep each key's order across instances. Keys rarely repeat, so an entry has one message. */
 const inKeyOrder = { keyBasedBatching: true } as const;
 const entries = { ...consume, ...inKeyOrder, stored: 200_000 } as const;
+const orderedWork = { ...entries, kind: "work", ordering: "key" } as const;
 const grouped = { ...inKeyOrder, definition: "keyed", keyGroups: 64 } as const;
 
 export const PRODUCE_VALIDATED: Case = { ...partitioned, name: "produce-mixed-validated", definition: "mixed" };
@@ -81,8 +82,9 @@ export const ORDERED_CASES: readonly Case[] = [
   { ...partitioned, ...inKeyOrder, ...small, name: "produce-keys-100-bytes" },
   { ...entries, name: "consume-keys" },
   { ...entries, ...small, name: "consume-keys-100-bytes" },
-  { ...entries, name: "worker-keys", kind: "work", ordering: "key" },
-  { ...entries, ...small, name: "worker-keys-100-bytes", kind: "work", ordering: "key" },
+  { ...orderedWork, name: "worker-keys" },
+  { ...orderedWork, name: "worker-keys-acks-100-ms", consumer: { acknowledgmentGroupTimeMs: 100 } },
+  { ...orderedWork, ...small, name: "worker-keys-100-bytes" },
   { ...partitioned, ...grouped, name: "produce-groups-murmur3", hashingScheme: "Murmur3_32Hash" },
   { ...consume, ...grouped, name: "worker-groups", kind: "work", ordering: "key", stored: 300_000 },
   { ...consume, name: "worker-by-topic", kind: "work", ordering: "topic" },
@@ -110,7 +112,7 @@ export const DISTANT_CASES: readonly Case[] = [
   { ...work, ...unbatched, name: "worker-unbatched-4-partitions", partitions: 4 },
   { ...work, ...waits, name: "worker-unbatched-waits-20-ms" },
   { ...byKey, name: "by-key" },
-  { ...byKey, name: "by-key-queue-8000", receiverQueueSize: 8000 },
+  { ...byKey, name: "by-key-queue-8000", consumer: { receiverQueueSize: 8000 } },
   { ...byKey, ...unbatched, name: "by-key-unbatched" },
   { ...byKey, ...unbatched, name: "by-key-unbatched-4-partitions", partitions: 4 },
   { ...byKey, ...waits, name: "by-key-unbatched-waits-20-ms" },

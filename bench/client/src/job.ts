@@ -51,8 +51,8 @@ export interface Job {
   readonly handlerMs?: number | undefined;
   /** Makes a listener read a property, and Pulsewire's also await its acknowledgement. */
   readonly awaitsAcks?: boolean | undefined;
-  /** The option of the consumer in Pulsewire's worker. */
-  readonly receiverQueueSize?: number | undefined;
+  /** Options of the consumer in Pulsewire's worker. */
+  readonly consumer?: { readonly receiverQueueSize?: number; readonly acknowledgmentGroupTimeMs?: number } | undefined;
   /** Warm-up ends at whichever limit is reached first. 0 means unlimited. */
   readonly warmUpMessages: number;
   readonly warmUpSeconds: number;

@@ -65,7 +65,7 @@ export async function measureCase(
     ordering: each.ordering,
     perSecond: each.perSecond,
     concurrency: each.concurrency,
-    receiverQueueSize: each.receiverQueueSize,
+    consumer: each.consumer,
     handlerMs: each.handlerMs,
     awaitsAcks: each.awaitsAcks,
     warmUpMessages: 0,

@@ -27,7 +27,7 @@ const consumers: readonly { peer: Peer; costTo?: Peer; rateTo?: Peer }[] = [
   { peer: orderedListener, rateTo: java },
   { peer: await variant("ordered-worker", orderedWork), costTo: orderedListener, rateTo: java },
   {
-    peer: await variant("ordered-worker-8000", { ...orderedWork, receiverQueueSize: 8000 }),
+    peer: await variant("ordered-worker-8000", { ...orderedWork, consumer: { receiverQueueSize: 8000 } }),
     costTo: orderedListener,
     rateTo: java,
   },

@@ -10,8 +10,7 @@ const [clientEntry = "@pulsewire/client", topicsEntry = "@pulsewire/protocol/top
 const { PulsarClient, Schema } = (await import(clientEntry)) as typeof Pulsewire;
 
 await serveJobs(async (job) => {
-  const { subscription, ordering, receiverQueueSize, concurrency = 100, handlerMs } = job;
-  const tuning = receiverQueueSize === undefined ? {} : { consumer: { receiverQueueSize } };
+  const { subscription, ordering, consumer: tuning = {}, concurrency = 100, handlerMs } = job;
   // Loaded on demand, so that Zod adds nothing to the memory of the other cases.
   const target = job.definition
     ? { topic: (await import("../order-topic.ts")).defineOrders(await import(topicsEntry), job) }
@@ -47,7 +46,7 @@ await serveJobs(async (job) => {
     listen(onValue) {
       if (job.kind === "work") {
         const handler = handlerMs === undefined ? onValue : (value: unknown) => sleep(handlerMs, value).then(onValue);
-        return client.createWorker({ ...target, ...tuning, subscription, ordering, concurrency, handler });
+        return client.createWorker({ ...target, consumer: tuning, subscription, ordering, concurrency, handler });
       }
       return client.subscribe({
         ...target,
