@@ -18,6 +18,25 @@ function flowControl(receiverQueueSize: number): Permits {
 }
 
 describe("Permits", () => {
+  it("limits the permits of topics that come one by one", () => {
+    const [limitBytes, messageBytes] = [2 ** 26, 10_000];
+    let [topics, held] = [0, 0];
+    const limits = {
+      receiverQueueSize: 1000,
+      receiverQueueSizeBytes: limitBytes,
+      autoScaledReceiverQueueSizeEnabled: false,
+      prefetchBudget: new PrefetchBudget(limitBytes, () => topics),
+    };
+    while (++topics <= 200) {
+      const permits = new Permits(limits, { monotonicNow: () => 0 });
+      permits.onAttached(5 * 2 ** 20);
+      held += permits.restart();
+      permits.onEntry(10_000 * messageBytes, 10_000, false);
+      held += permits.resize();
+    }
+    expect(held * messageBytes).toBeLessThan(3 * limitBytes);
+  });
+
   it.each([
     { grows: true, perSecond: 50_000, size: 8000 },
     { grows: true, perSecond: 2500, size: 1000 },

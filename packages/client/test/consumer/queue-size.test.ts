@@ -85,7 +85,7 @@ describe("receiverQueueSizeBytes", () => {
       return [busy.fixedBytes, busy.onDemandBytes];
     });
     expect(available).toEqual([
-      [600, 400],
+      [400, 400],
       [300, 300],
       [100, 100],
     ]);

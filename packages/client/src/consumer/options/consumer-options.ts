@@ -122,8 +122,8 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
    * partition gets at least one message. Without auto-scaling, each non-persistent topic has this limit to itself.
    *
    * Permits count messages and cannot be taken back. So up to `receiverQueueSize` messages per partition can exceed the
-   * limit if they suddenly get larger, or if many topics that were each busy for long resume at once. A partition asks
-   * for no more until it is within its share again.
+   * limit if they suddenly get larger. About three times the limit can arrive if many idle topics resume at once. A
+   * partition asks for no more until it is within its share again.
    */
   readonly receiverQueueSizeBytes?: number | undefined;
   /**

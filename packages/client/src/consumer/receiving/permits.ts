@@ -177,8 +177,11 @@ export class Permits {
     if (this.#share !== undefined && this.#hasSeenMessage && !this.#isDetached) {
       const queuedBytes = this.#queuedBytes();
       const grownBytes = queueSize > this.#options.receiverQueueSize ? queueSize * MIN_EVICTED_BYTES : 0;
+      // The broker keeps its permits when the queue shrinks.
+      const permits = Math.max(queueSize, this.inUse);
+      const messageBytes = this.#messageBytes + (this.#hasFixedShare ? MESSAGE_OVERHEAD_BYTES : 0);
       this.#share.setQueued(queuedBytes);
-      this.#share.setReserved(Math.max(queuedBytes, Math.ceil(queueSize * this.#messageBytes), grownBytes));
+      this.#share.setReserved(Math.max(queuedBytes, Math.ceil(permits * messageBytes), grownBytes));
     }
     return change !== 0;
   }
@@ -191,8 +194,8 @@ export class Permits {
    */
   restart(waiting = 0, kept = 0): number {
     this.#isDetached = false;
-    this.#applySize();
     this.#returned = this.#queueSize - kept;
+    this.#applySize();
     if (this.#queueSize === 0) return this.#demand(waiting);
     return this.#grant();
   }

@@ -4,6 +4,10 @@ const GUARANTEED_SHARE = 1 / 4;
 const EARNED_SHARE = 1 / 2;
 /** What a queue earns for each byte that it receives. It is small, because a burst leaves its last permits unused. */
 const EARNED_PER_BYTE = 1 / 16;
+/** A queue gets more than an equal share only while all permits stand for less than this multiple of the limit. */
+const OVERCOMMIT = 1.5;
+/** Past this multiple, a queue gets only its guaranteed share. Topics that come one by one each had a larger share. */
+const MAX_OVERCOMMIT = 2.5;
 
 /** The objects of a queued message. Thousands of queues with tiny messages would otherwise fill the heap. */
 export const MESSAGE_OVERHEAD_BYTES = 1024;
@@ -12,7 +16,8 @@ export const MESSAGE_OVERHEAD_BYTES = 1024;
  * Divides a consumer's byte limit among its receiver queues, each of which has a {@link PrefetchShare}.
  *
  * Permits cannot be taken back, so an idle queue must not get many, and those that it has must not slow a busy one.
- * A queue therefore earns room by receiving, and loses it as the others receive. No queue waits for another.
+ * A queue therefore earns room by receiving, and loses it as the others receive. No queue waits for another. A queue
+ * that falls idle keeps its permits, so their sum has a limit too.
  */
 export class PrefetchBudget {
   readonly limitBytes: number;
@@ -45,10 +50,9 @@ export class PrefetchShare {
 
   /** The limit of a fixed queue, which takes all the permits that it may have even if it is idle. */
   get fixedBytes(): number {
-    const { limitBytes, countQueues } = this.#budget;
-    const equalBytes = limitBytes / Math.max(1, countQueues());
+    const equalBytes = this.#equalBytes;
     const ownBytes = equalBytes * (1 - EARNED_SHARE) + this.#settleEarned();
-    return Math.max(equalBytes * GUARANTEED_SHARE, Math.min(ownBytes, this.#unusedBytes));
+    return Math.max(equalBytes * GUARANTEED_SHARE, Math.min(ownBytes, this.#grantableBytes));
   }
 
   /** The limit of a queue that grows on demand. It may also have what the others have not reserved. */
@@ -57,8 +61,20 @@ export class PrefetchShare {
     return Math.max(
       (limitBytes * GUARANTEED_SHARE) / Math.max(1, totals.reservations),
       limitBytes - (totals.reservedBytes - this.#reservedBytes),
-      Math.min(this.#settleEarned(), this.#unusedBytes),
+      Math.min(this.#settleEarned(), this.#grantableBytes),
     );
+  }
+
+  get #equalBytes(): number {
+    return this.#budget.limitBytes / Math.max(1, this.#budget.countQueues());
+  }
+
+  /** What the messages and the permits of the other queues leave. */
+  get #grantableBytes(): number {
+    const { limitBytes, totals } = this.#budget;
+    const othersBytes = totals.reservedBytes - this.#reservedBytes;
+    const leastBytes = Math.min(this.#equalBytes, limitBytes * MAX_OVERCOMMIT - othersBytes);
+    return Math.min(this.#unusedBytes, Math.max(limitBytes * OVERCOMMIT - othersBytes, leastBytes));
   }
 
   /** What the messages of the other queues leave. */

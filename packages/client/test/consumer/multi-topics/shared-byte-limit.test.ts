@@ -49,7 +49,16 @@ describe.each([false, true])("the topics of a consumer, with auto-scaling %s,", 
   it.each([0, 1, 100])("leave a busy one room after %i messages each", async (messages) => {
     const { run } = await open(options);
     for (const name of NAMES) await run(name, messages);
-    expect(await run("t19", 1500)).toBeGreaterThan(FITTING / 4);
+    expect(await run("t19", 1500)).toBeGreaterThan(FITTING / 5);
+  });
+
+  it.each([0, 1])("limit the permits that remain after each was busy, and then had %i messages", async (messages) => {
+    const { run, flood } = await open(options);
+    for (const [index, name] of NAMES.entries()) {
+      await run(name, 600);
+      for (const earlier of NAMES.slice(0, index)) await run(earlier, messages);
+    }
+    expect(flood()).toBeLessThanOrEqual(2.5 * FITTING);
   });
 
   it("each get their turn with messages that exceed the whole limit", async () => {
