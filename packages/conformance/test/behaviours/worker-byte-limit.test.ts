@@ -18,6 +18,7 @@ async function startWorker(
   context: BehaviourContext<BehaviourBroker>,
   ordering: "none" | "key" | "topic",
   hook?: FrameHook,
+  { idleTopics = 0, fitting = 4 } = {},
 ) {
   const { admin, connect, topic } = context;
   const proxy = await context.startProxy();
@@ -33,12 +34,14 @@ async function startWorker(
   let unstuck = new Deferred<void>();
   const calls: unknown[] = [];
   const worker = await client.createWorker({
-    topic,
+    ...(idleTopics === 0
+      ? { topic }
+      : { topics: [topic, ...Array.from({ length: idleTopics }, () => context.newTopic())] }),
     subscription: "s",
     ordering,
     retry: { mode: ordering === "none" ? "nack" : "inline" },
     // A fixed queue has all its permits out, like that of a fast worker.
-    consumer: { receiverQueueSizeBytes: 4 * LARGE_BYTES, autoScaledReceiverQueueSizeEnabled: false },
+    consumer: { receiverQueueSizeBytes: fitting * LARGE_BYTES, autoScaledReceiverQueueSizeEnabled: false },
     handler: async (value, { attempt }) => {
       if (value.length < LARGE_BYTES) return;
       await unstuck.promise;
@@ -93,6 +96,12 @@ onEachBroker("a stuck worker whose messages suddenly grow", (behaviour) => {
       expect(await finish()).toEqual({ calls, reads: 20 - KEPT });
     });
   }
+
+  behaviour("keeps those that fit in the room of its idle topics", async (context) => {
+    const { flood, finish } = await startWorker(context, "topic", undefined, { idleTopics: 3, fitting: 100 });
+    await flood();
+    expect(await finish()).toEqual({ calls, reads: 0 });
+  });
 
   behaviour("stops reading one again when it closes", async (context) => {
     const reading = new Deferred<void>();

@@ -95,6 +95,11 @@ export class Permits {
     return Math.min(this.#ownLimitBytes, Math.max(share.fixedBytes, this.#hasSeenChunk ? share.onDemandBytes : 0));
   }
 
+  /** What the queue may hold of the messages that have arrived. Its share can shrink after it has asked for them. */
+  get roomBytes(): number {
+    return Math.max(this.limitBytes, Math.min(this.#ownLimitBytes, this.#share?.unusedBytes ?? 0));
+  }
+
   get #ownLimitBytes(): number {
     const { receiverQueueSizeBytes } = this.#options;
     return Math.min(receiverQueueSizeBytes, this.memory?.prefetchBytes ?? receiverQueueSizeBytes);

@@ -74,11 +74,11 @@ export class PrefetchShare {
     const { limitBytes, totals } = this.#budget;
     const othersBytes = totals.reservedBytes - this.#reservedBytes;
     const leastBytes = Math.min(this.#equalBytes, limitBytes * MAX_OVERCOMMIT - othersBytes);
-    return Math.min(this.#unusedBytes, Math.max(limitBytes * OVERCOMMIT - othersBytes, leastBytes));
+    return Math.min(this.unusedBytes, Math.max(limitBytes * OVERCOMMIT - othersBytes, leastBytes));
   }
 
   /** What the messages of the other queues leave. */
-  get #unusedBytes(): number {
+  get unusedBytes(): number {
     const { limitBytes, totals } = this.#budget;
     return limitBytes - (totals.queuedBytes - this.#queuedBytes);
   }
