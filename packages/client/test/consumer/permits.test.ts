@@ -18,6 +18,24 @@ function flowControl(receiverQueueSize: number): Permits {
 }
 
 describe("Permits", () => {
+  it("gives its part of a shared limit back when it detaches, even if it resumes later", () => {
+    const prefetchBudget = new PrefetchBudget(2 ** 26, () => 2);
+    const limits = {
+      receiverQueueSize: 1000,
+      receiverQueueSizeBytes: 2 ** 26,
+      autoScaledReceiverQueueSizeEnabled: false,
+      prefetchBudget,
+    };
+    const permits = new Permits(limits, { monotonicNow: () => 0 }, () => 100);
+    permits.restart();
+    permits.onEntry(100, 1, false);
+    permits.resize();
+    expect(prefetchBudget.totals).toMatchObject({ queuedBytes: 100, reservations: 1 });
+    permits.onDetached();
+    permits.resume();
+    expect(prefetchBudget.totals).toMatchObject({ queuedBytes: 0, reservedBytes: 0, reservations: 0 });
+  });
+
   it("limits the permits of topics that come one by one", () => {
     const [limitBytes, messageBytes] = [2 ** 26, 10_000];
     let [topics, held] = [0, 0];
