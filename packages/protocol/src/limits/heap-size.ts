@@ -51,10 +51,15 @@ export function oldGenerationBytes(totalBytes: number, workerMib?: number, worke
 
 /** Returns the memory of the machine or container, or Infinity if it is unknown. */
 export function machineBytes(): number {
-  return Math.min(
-    nodeProcess?.getBuiltinModule?.("os").totalmem() ?? Number.POSITIVE_INFINITY,
-    nodeProcess?.constrainedMemory?.() || Number.POSITIVE_INFINITY,
-  );
+  try {
+    return Math.min(
+      nodeProcess?.getBuiltinModule?.("os").totalmem() ?? Number.POSITIVE_INFINITY,
+      nodeProcess?.constrainedMemory?.() || Number.POSITIVE_INFINITY,
+    );
+  } catch {
+    // Deno throws without --allow-sys.
+    return Number.POSITIVE_INFINITY;
+  }
 }
 
 /** Returns the last value of a flag for a maximum, or NaN. A dot in the name stands for "-" or "_", as Node accepts both. */

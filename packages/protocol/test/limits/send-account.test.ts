@@ -1,4 +1,5 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { machineBytes } from "../../src/limits/heap-size.ts";
 import { SendAccount, sendHeap, sendLimitOf } from "../../src/limits/send-account.ts";
 
 const MIB = 1024 * 1024;
@@ -21,4 +22,12 @@ it("admits one send of any size, and the next one only once that is released", (
   account.add(1 - bytes);
   expect(account.hasRoom(1)).toBe(true);
   account.add(-1);
+});
+
+it("does without the machine's memory if the runtime refuses to report it", () => {
+  const totalmem = vi.spyOn(process.getBuiltinModule("os"), "totalmem").mockImplementation(() => {
+    throw new Error('Requires sys access to "systemMemoryInfo"');
+  });
+  onTestFinished(() => totalmem.mockRestore());
+  expect(machineBytes()).toBe(Number.POSITIVE_INFINITY);
 });
