@@ -1,5 +1,5 @@
 // The heap that an unsettled send takes, as measured on 64-bit Node. A `SendAccount` counts these.
-import { machineBytes, oldHeapBytes } from "@pulsewire/protocol/internal";
+import { machineBytes, sendHeapBytes } from "@pulsewire/protocol/internal";
 
 export const SEND_COST_BYTES = {
   /** Its promise and callbacks, and a handler of the caller. */
@@ -22,6 +22,6 @@ let heapPerBufferByte: number | undefined;
 
 /** Buffers are outside the heap, so one counts as the same part of the heap as it takes of the machine's memory. */
 export function bufferCostBytes(bytes: number): number {
-  heapPerBufferByte ??= Math.min(1, (oldHeapBytes() ?? Number.POSITIVE_INFINITY) / machineBytes());
+  heapPerBufferByte ??= Math.min(1, sendHeapBytes() / machineBytes());
   return Math.ceil(bytes * heapPerBufferByte);
 }

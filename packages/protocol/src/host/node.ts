@@ -11,6 +11,7 @@ interface Host {
   readonly process?: {
     readonly env: Readonly<Record<string, string | undefined>>;
     readonly execArgv: readonly string[];
+    readonly versions?: { readonly bun?: string };
     constrainedMemory?(): number | undefined;
     emitWarning?(warning: string, options: { readonly type: string; readonly code: string }): void;
     getBuiltinModule?(name: "events"): { setMaxListeners(limit: number, target: object): void };

@@ -1,6 +1,6 @@
 // Bounds the heap that unsettled sends take, in the binary and the WebSocket client.
 import { nodeProcess } from "../host/node.ts";
-import { oldHeapBytes } from "./heap-size.ts";
+import { machineBytes, oldHeapBytes } from "./heap-size.ts";
 
 const MIB = 1024 * 1024;
 /** Assumed in a page, and in a runtime that does not report its heap. */
@@ -21,7 +21,7 @@ export class SendAccount {
   #bytes = 0;
 
   constructor() {
-    sendHeap.limitBytes ||= sendLimitOf(nodeProcess && oldHeapBytes());
+    sendHeap.limitBytes ||= sendLimitOf(nodeProcess ? sendHeapBytes() : UNKNOWN_HEAP_BYTES);
   }
 
   get bytes(): number {
@@ -40,7 +40,12 @@ export class SendAccount {
   }
 }
 
+/** Returns the size of the heap. Bun's has no limit, and Bun reports a multiple of the memory used so far. */
+export function sendHeapBytes(): number {
+  return nodeProcess?.versions?.bun ? machineBytes() / 2 : (oldHeapBytes() ?? UNKNOWN_HEAP_BYTES);
+}
+
 /** Returns the limit for all accounts together. */
-export function sendLimitOf(heapBytes: number = UNKNOWN_HEAP_BYTES): number {
+export function sendLimitOf(heapBytes: number): number {
   return Math.max(heapBytes / 2, heapBytes - APPLICATION_BYTES) / 2;
 }

@@ -1,16 +1,16 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { machineBytes } from "../../src/limits/heap-size.ts";
-import { SendAccount, sendHeap, sendLimitOf } from "../../src/limits/send-account.ts";
+import { SendAccount, sendHeap, sendHeapBytes, sendLimitOf } from "../../src/limits/send-account.ts";
 
 const MIB = 1024 * 1024;
 
 it.each([
   [64, 16],
   [256, 88],
+  [512, 216],
   [4096, 2008],
-  [undefined, 216],
 ])("gives a heap of %s MiB a limit of %i MiB", (heapMib, limitMib) => {
-  expect(sendLimitOf(heapMib && heapMib * MIB) / MIB).toBe(limitMib);
+  expect(sendLimitOf(heapMib * MIB) / MIB).toBe(limitMib);
 });
 
 it("admits one send of any size, and the next one only once that is released", () => {
@@ -30,4 +30,10 @@ it("does without the machine's memory if the runtime refuses to report it", () =
   });
   onTestFinished(() => totalmem.mockRestore());
   expect(machineBytes()).toBe(Number.POSITIVE_INFINITY);
+});
+
+it("takes half of the machine's memory as the heap of Bun", () => {
+  Object.defineProperty(process.versions, "bun", { value: "1.4.5", configurable: true });
+  onTestFinished(() => void Reflect.deleteProperty(process.versions, "bun"));
+  expect(sendHeapBytes()).toBe(machineBytes() / 2);
 });
