@@ -173,6 +173,34 @@ it.each([
   expect(new Set(errors).size).toBe(1);
 });
 
+describe("a burst beyond the limit", () => {
+  const sizes = Array.from({ length: 400 }, (_, id) => (id % 2 === 0 ? 20_000 : 1));
+  const messages = sizes.map((size) => ({ value: "", properties: { padding: "x".repeat(size) } }));
+  const options = { topic: "plain", ...BLOCKS };
+
+  async function webSocketProducer({ broker }: Setup, more: object) {
+    const client = new PulsarWebSocketClient({ serviceUrl: broker.webServiceUrl, logger });
+    onTestFinished(() => client.close());
+    return client.createProducer({ ...options, ...more });
+  }
+
+  const ways: Record<string, (setup: Setup) => Promise<Promise<unknown>[]>> = {
+    async "the binary client"({ client }) {
+      const producer = await client.createProducer({ ...options, schema: Schema.string });
+      return messages.map((message) => producer.send(message));
+    },
+    async "the WebSocket client"(setup) {
+      const producer = await webSocketProducer(setup, {});
+      return sizes.map((size) => producer.send({ value: new Uint8Array(size) }));
+    },
+  };
+
+  it.each(Object.entries(ways))("stores no small message behind a refused one in %s", async (_, start) => {
+    const results = await Promise.allSettled(await start(await setUp()));
+    expect(results.map(({ status }) => status[0]).join("")).toMatch(/^f+r+$/);
+  });
+});
+
 it("shares the limit among clients, and leaves room for those that are not stuck", async () => {
   const [stuck, healthy] = await Promise.all([setUp(1000), setUp()]);
   const stuckSends = await Promise.all([defined(keyed)(stuck), webSocket()(stuck)]);

@@ -102,8 +102,7 @@ export class FlowControl {
 
   /** Reserves capacity for a message. Returns false if there is none, or if other messages are waiting. */
   tryAcquire(message: OutgoingMessage): boolean {
-    if (this.#waiting.length > 0 || !this.#hasSlot() || this.account?.hasRoom(message.heapBytes) === false)
-      return false;
+    if (this.#waiting.length > 0 || !this.#hasSlot() || this.account?.admits(message.heapBytes) === false) return false;
     if (!this.#memory.tryAcquire(message.sizeBytes)) return false;
     this.#addPending(message);
     return true;
@@ -111,11 +110,14 @@ export class FlowControl {
 
   /** Whether the heap has room for the message to {@link wait}. */
   mayWait(message: OutgoingMessage): boolean {
-    return this.account?.hasRoom(message.waitingHeapBytes) !== false;
+    return this.account?.admits(message.waitingHeapBytes) !== false;
   }
 
   /** Returns the error for a send that is neither accepted nor may wait. */
-  fullError(context: PulsarErrorContext, isHeapFull: boolean): ProducerQueueIsFullError | MemoryBufferIsFullError {
+  fullError(
+    context: PulsarErrorContext,
+    isHeapFull: boolean = this.account?.isRefusing === true,
+  ): ProducerQueueIsFullError | MemoryBufferIsFullError {
     const isQueueFull = !isHeapFull && !this.#hasSlot() && !this.#hasItsShare();
     const text = isHeapFull ? HEAP_IS_FULL : this.#describeLimit(isQueueFull);
     if (this.#refusal?.message !== text)

@@ -89,7 +89,7 @@ export class MessageLists {
     } catch (error) {
       list.failure ??= { error };
     }
-    if (!this.#account.hasRoom(heapBytes))
+    if (!this.#account.admits(heapBytes))
       list.failure ??= { error: new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: this.#topic }) };
     this.#account.add(heapBytes);
     if (list.failure !== undefined) this.#submitRest(list);

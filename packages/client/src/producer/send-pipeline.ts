@@ -120,7 +120,7 @@ export class SendPipeline {
       message.copyPayload();
       this.flowControl.wait(message);
     } else {
-      message.reject(this.flowControl.fullError(this.#errorContext(), !this.flowControl.mayWait(message)));
+      message.reject(this.flowControl.fullError(this.#errorContext()));
     }
   }
 

@@ -6,6 +6,7 @@ import {
   onAbort,
   printAs,
   SendAccount,
+  sendHeap,
   type TypedEmitter,
   untilAborted,
 } from "@pulsewire/protocol/internal";
@@ -120,8 +121,8 @@ export class TopicProducer<T> implements Producer<T>, Closable {
       onFailed: (error) => this.#onFailed(error),
     });
     // Lists pause once their messages take as much as is still free, which is long before they would be refused.
-    const mustPause = (): boolean =>
-      this.#target.isBlocked || (options.blockIfQueueFull && account?.hasRoom(0, 1) === false);
+    const isCrowded = (): boolean => account !== undefined && account.bytes > sendHeap.limitBytes - sendHeap.usedBytes;
+    const mustPause = (): boolean => this.#target.isBlocked || (options.blockIfQueueFull && isCrowded());
     this.#lists = new MessageLists(this.topic, this.#target, this.#submit.bind(this), mustPause);
   }
 

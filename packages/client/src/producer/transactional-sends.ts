@@ -67,7 +67,7 @@ export class TransactionalSends {
     }
     const { flowControl } = pipeline;
     // The first one always waits, because something must handle the coordinator's answer.
-    if (held !== undefined && !flowControl.mayWait(message)) throw flowControl.fullError({ topic: this.#topic }, true);
+    if (held !== undefined && !flowControl.mayWait(message)) throw flowControl.fullError({ topic: this.#topic });
     pipeline.startTimeout(message);
     message.copyPayload();
     flowControl.account?.add(message.waitingHeapBytes);

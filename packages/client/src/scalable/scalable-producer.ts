@@ -260,7 +260,7 @@ export class ScalableProducer<T> implements SendTarget {
     else if (this.#options.blockIfQueueFull && this.#flowControl.mayWait(message)) {
       this.#sendTimer.watch(startedAtMs);
       this.#flowControl.wait(message);
-    } else this.#reject(send, this.#flowControl.fullError(this.#errorContext, !this.#flowControl.mayWait(message)));
+    } else this.#reject(send, this.#flowControl.fullError(this.#errorContext));
   }
 
   #dispatch(send: Send | undefined): void {

@@ -79,7 +79,7 @@ export class EventPublisher {
     // A producer counts the events once it has them, and one awaited call can have any size.
     const waitingEvents = isConnected || account.bytes === 0 ? 0 : events;
     const bytes = (timeoutMs > 0 ? 2 : 1) * CALL_BYTES + waitingEvents * SEND_COST_BYTES.listItem;
-    if (!account.hasRoom(bytes)) throw new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: to.topic });
+    if (!account.admits(bytes)) throw new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: to.topic });
     if (account.bytes === 0) this.#accounts.set(to.topic, account);
     account.add(bytes);
     this.#pending += 1;

@@ -1,5 +1,6 @@
 // Bounds the heap that unsettled sends take, in the binary and the WebSocket client.
 import { nodeProcess } from "../host/node.ts";
+import { queueMicrotask } from "../internal/timers.ts";
 import { machineBytes, oldHeapBytes } from "./heap-size.ts";
 
 const MIB = 1024 * 1024;
@@ -18,6 +19,8 @@ export const SEND_HEAP_IS_FULL: string = `too many pending sends for the heap; a
 
 /** The estimated heap that one producer's unsettled sends take. */
 export class SendAccount {
+  /** Set from a refusal until its caller can see it. A smaller message could otherwise be stored behind the gap. */
+  isRefusing = false;
   #bytes = 0;
 
   constructor() {
@@ -28,9 +31,16 @@ export class SendAccount {
     return this.#bytes;
   }
 
-  /** An empty account always has room, so a caller that awaits each send is never refused. */
-  hasRoom(bytes: number, shareOfFree: number = SHARE_OF_FREE): boolean {
-    return this.#bytes === 0 || this.#bytes + bytes <= shareOfFree * (sendHeap.limitBytes - sendHeap.usedBytes - bytes);
+  /** An empty account admits any send, so a caller that awaits each one is never refused. */
+  admits(bytes: number, shareOfFree: number = SHARE_OF_FREE): boolean {
+    if (this.#bytes === 0) return true;
+    if (!this.isRefusing && this.#bytes + bytes > shareOfFree * (sendHeap.limitBytes - sendHeap.usedBytes - bytes)) {
+      this.isRefusing = true;
+      queueMicrotask(() => {
+        this.isRefusing = false;
+      });
+    }
+    return !this.isRefusing;
   }
 
   /** Counts bytes, or releases them if negative. */

@@ -13,14 +13,15 @@ it.each([
   expect(sendLimitOf(heapMib * MIB) / MIB).toBe(limitMib);
 });
 
-it("admits one send of any size, and the next one only once that is released", () => {
+it("admits one send of any size, and the next one only once that is released", async () => {
   const account = new SendAccount();
   const bytes = 2 * sendHeap.limitBytes;
-  expect(account.hasRoom(bytes)).toBe(true);
+  expect(account.admits(bytes)).toBe(true);
   account.add(bytes);
-  expect(account.hasRoom(1)).toBe(false);
+  expect(account.admits(1)).toBe(false);
   account.add(1 - bytes);
-  expect(account.hasRoom(1)).toBe(true);
+  await Promise.resolve();
+  expect(account.admits(1)).toBe(true);
   account.add(-1);
 });
 

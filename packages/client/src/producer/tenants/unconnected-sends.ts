@@ -81,7 +81,7 @@ export class UnconnectedSends<T> {
       const cleanUps = this.#askCaller(outgoing, options);
       const { account } = this.#settings;
       const heapBytes = outgoing.waitingHeapBytes + SEND_COST_BYTES.unconnected;
-      const isHeapFull = account?.hasRoom(heapBytes) === false;
+      const isHeapFull = account?.admits(heapBytes) === false;
       const hasRoom = !isHeapFull && this.waitingMessages === 0 && this.#flowControl.tryAcquire(outgoing);
       if (isHeapFull || (!hasRoom && !this.#settings.options.blockIfQueueFull)) {
         for (const cleanUp of cleanUps) cleanUp();
