@@ -193,6 +193,10 @@ describe("a burst beyond the limit", () => {
       const producer = await webSocketProducer(setup, {});
       return sizes.map((size) => producer.send({ value: new Uint8Array(size) }));
     },
+    async "the WebSocket client with encryption"(setup) {
+      const producer = await webSocketProducer(setup, encrypted());
+      return sizes.map((size) => producer.send({ value: new Uint8Array(3 * size) }));
+    },
   };
 
   it.each(Object.entries(ways))("stores no small message behind a refused one in %s", async (_, start) => {
