@@ -173,6 +173,15 @@ it.each([
   expect(new Set(errors).size).toBe(1);
 });
 
+it.each([
+  ["has connected", connected(nest), 3584],
+  ["has not connected", nest, 7168],
+])("stores the events that fit when NestJS %s, and shares the error of the rest", async (_, way, eventBytes) => {
+  const errors = await flood(await way(await setUp()));
+  expect((SENDS - errors.length) * eventBytes).toBeGreaterThan(0.8 * LIMIT_BYTES);
+  expect(new Set(errors).size).toBe(1);
+});
+
 describe("a burst beyond the limit", () => {
   const sizes = Array.from({ length: 400 }, (_, id) => (id % 2 === 0 ? 20_000 : 1));
   const messages = sizes.map((size) => ({ value: "", properties: { padding: "x".repeat(size) } }));

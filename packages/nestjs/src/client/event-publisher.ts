@@ -23,6 +23,8 @@ type Send<T> = (producer: Producer<unknown>, options: SendOptions | undefined) =
 
 /** The heap that a call takes beside its send, as measured on 64-bit Node. A deadline doubles it. */
 const CALL_BYTES = 2560;
+/** The calls of a burst are all counted before their sends are, so they must leave those a third of the room. */
+const SHARE_OF_FREE = 2;
 
 /** Publishes events in call order and tracks them until they settle. */
 export class EventPublisher {
@@ -30,6 +32,8 @@ export class EventPublisher {
   readonly #settingsOf: SettingsOf;
   /** By topic, so that a stuck one leaves room for the others. */
   readonly #accounts: Map<string, SendAccount> = new Map();
+  /** Shared by refusals in a row. A burst would otherwise fill the heap with stack traces. */
+  #refusal: MemoryBufferIsFullError | undefined;
   #pending = 0;
   #idle: Deferred<void> | undefined;
 
@@ -79,7 +83,12 @@ export class EventPublisher {
     // A producer counts the events once it has them, and one awaited call can have any size.
     const waitingEvents = isConnected || account.bytes === 0 ? 0 : events;
     const bytes = (timeoutMs > 0 ? 2 : 1) * CALL_BYTES + waitingEvents * SEND_COST_BYTES.listItem;
-    if (!account.admits(bytes)) throw new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: to.topic });
+    if (!account.admits(bytes, SHARE_OF_FREE)) {
+      const { topic } = to;
+      if (this.#refusal?.topic !== topic) this.#refusal = new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic });
+      throw this.#refusal;
+    }
+    this.#refusal = undefined;
     if (account.bytes === 0) this.#accounts.set(to.topic, account);
     account.add(bytes);
     this.#pending += 1;
