@@ -76,11 +76,16 @@ function lists(options = {}): Way {
   };
 }
 
+function webSocketClient({ broker }: Setup): PulsarWebSocketClient {
+  const client = new PulsarWebSocketClient({ serviceUrl: broker.webServiceUrl, logger });
+  onTestFinished(() => client.close());
+  return client;
+}
+
 function webSocket(options: () => object = () => ({})): Way {
-  return async ({ broker, sendTimeoutMs }) => {
-    const client = new PulsarWebSocketClient({ serviceUrl: broker.webServiceUrl, logger });
-    onTestFinished(() => client.close());
-    const producer = await client.createProducer({ topic: keyed, sendTimeoutMs, ...options() });
+  return async (setup) => {
+    const { sendTimeoutMs } = setup;
+    const producer = await webSocketClient(setup).createProducer({ topic: keyed, sendTimeoutMs, ...options() });
     return (id) => producer.send({ value: { id } });
   };
 }
@@ -182,36 +187,38 @@ it.each([
   expect(new Set(errors).size).toBe(1);
 });
 
-describe("a burst beyond the limit", () => {
-  const sizes = Array.from({ length: 400 }, (_, id) => (id % 2 === 0 ? 20_000 : 1));
-  const messages = sizes.map((size) => ({ value: "", properties: { padding: "x".repeat(size) } }));
-  const options = { topic: "plain", ...BLOCKS };
+type SendBytes = (size: number) => Promise<unknown>;
 
-  async function webSocketProducer({ broker }: Setup, more: object) {
-    const client = new PulsarWebSocketClient({ serviceUrl: broker.webServiceUrl, logger });
-    onTestFinished(() => client.close());
-    return client.createProducer({ ...options, ...more });
-  }
+async function binaryBytes({ client }: Setup): Promise<SendBytes> {
+  const producer = await client.createProducer({ topic: "plain", blockIfQueueFull: true, maxPendingMessages: 1 });
+  // What a payload counts as depends on the machine.
+  return (size) => producer.send({ value: new Uint8Array(), properties: { padding: "x".repeat(size) } });
+}
 
-  const ways: Record<string, (setup: Setup) => Promise<Promise<unknown>[]>> = {
-    async "the binary client"({ client }) {
-      const producer = await client.createProducer({ ...options, schema: Schema.string });
-      return messages.map((message) => producer.send(message));
-    },
-    async "the WebSocket client"(setup) {
-      const producer = await webSocketProducer(setup, {});
-      return sizes.map((size) => producer.send({ value: new Uint8Array(size) }));
-    },
-    async "the WebSocket client with encryption"(setup) {
-      const producer = await webSocketProducer(setup, encrypted());
-      return sizes.map((size) => producer.send({ value: new Uint8Array(3 * size) }));
-    },
+function webSocketBytes(options: () => object = () => ({})): (setup: Setup) => Promise<SendBytes> {
+  return async (setup) => {
+    const producer = await webSocketClient(setup).createProducer({ topic: "plain", ...options() });
+    return (size) => producer.send({ value: new Uint8Array(size) });
   };
+}
 
-  it.each(Object.entries(ways))("stores no small message behind a refused one in %s", async (_, start) => {
-    const results = await Promise.allSettled(await start(await setUp()));
-    expect(results.map(({ status }) => status[0]).join("")).toMatch(/^f+r+$/);
-  });
+it.each([
+  ["the binary client", binaryBytes, [1, LIMIT_BYTES, 1]],
+  ["the WebSocket client", webSocketBytes(), [1, LIMIT_BYTES, 1]],
+  ["the WebSocket client with encryption", webSocketBytes(encrypted), [60_000, 60_000, 60_000, 1, 1]],
+])("stores no message of a burst behind a refused one in %s", async (_, way, sizes) => {
+  const send = await way(await setUp());
+  const results = await Promise.allSettled(sizes.map(send));
+  expect(results.map(({ status }) => status).join(" ")).toMatch(/^(fulfilled )+(rejected ?)+$/);
+  await Promise.all([send(1), send(1)]);
+});
+
+it("releases the sends of a WebSocket producer that closes without draining", async () => {
+  const producer = await webSocketClient(await setUp()).createProducer({ topic: keyed });
+  const flooded = flood((id) => producer.send({ value: { id } }));
+  await producer.close({ drain: false });
+  expect(await flooded).toHaveLength(SENDS);
+  expect(sendHeap.usedBytes).toBe(0);
 });
 
 it("shares the limit among clients, and leaves room for those that are not stuck", async () => {
