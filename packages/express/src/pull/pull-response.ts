@@ -1,5 +1,4 @@
 import { Readable } from "node:stream";
-import { pipeline } from "node:stream/promises";
 import type { Message, MessageId } from "@pulsewire/client";
 import { type MemoryAccount, MemoryBudget, withoutIdentity } from "@pulsewire/client/internal";
 import { HEAP_BYTES, maxDecodedBytes } from "@pulsewire/protocol/internal";
@@ -99,7 +98,9 @@ export class PullResponse {
     }
     const body = Readable.from(joined(jsonPieces({ messages })), { objectMode: false });
     // If the caller disconnects, the leases expire.
-    pipeline(body, response.type("json"), { signal: this.#gone }).catch(() => {});
+    const disconnect = (): void => void response.destroy();
+    // `pipeline()` would add seven of the ten `close` listeners that Node accepts without a warning.
+    body.on("error", disconnect).pipe(response.type("json").on("error", disconnect));
     // Reports progress.
     body.on("data", () => {
       stalled.refresh();

@@ -1,3 +1,5 @@
+import type { Server } from "node:http";
+import { connect } from "node:net";
 import { useEmbeddedBroker } from "@pulsewire/broker/testing";
 import { PulsarClient } from "@pulsewire/client";
 import { Deferred } from "@pulsewire/protocol/internal";
@@ -13,6 +15,7 @@ interface Pulled {
 }
 
 interface ServedPull {
+  readonly server: Server;
   readonly url: string;
   readonly topic: string;
   readonly pull: (parameters?: string) => Promise<readonly { readonly ackId: string; readonly text: string }[]>;
@@ -29,14 +32,14 @@ async function servePull(
   app.use(express.json(), pulsar.middleware());
   app.use("/pull", pulsar.pull({ allow, ...options }));
   app.post("/publish", pulsar.publish({ topic }));
-  const { url } = await serve(app);
+  const { server, url } = await serve(app);
   const pull: ServedPull["pull"] = async (parameters = "waitMs=30000") => {
     const response = await fetch(`${url}/pull/jobs?${parameters}`, { method: "POST" });
     expect(response.status).toBe(200);
     const { messages } = (await response.json()) as Pulled;
     return messages.map(({ ackId, data }) => ({ ackId, text: Buffer.from(data, "base64").toString() }));
   };
-  return { url, topic, pull };
+  return { server, url, topic, pull };
 }
 
 it("redelivers after each ack deadline until the message is acknowledged", async () => {
@@ -227,4 +230,43 @@ it("limits acknowledgements in progress to a quarter of maxPendingRequestBytes",
   allowed.resolve(true);
   expect(first).toBe(429);
   expect(await Promise.all(acknowledgements)).toContain(200);
+});
+
+/** Collects Node's warnings about too many listeners until the test ends. */
+function listenerWarnings(): string[] {
+  const messages: string[] = [];
+  const collect = ({ name, message }: Error): void => {
+    if (name === "MaxListenersExceededWarning") messages.push(message);
+  };
+  process.on("warning", collect);
+  addCleanup(() => process.off("warning", collect));
+  return messages;
+}
+
+it("streams a large response without a warning about listeners", async () => {
+  const warnings = listenerWarnings();
+  const { server, topic, pull } = await servePull();
+  // Loggers, tracers and other middleware add their own.
+  server.on("request", (_, response) => {
+    for (let count = 0; count < 6; count++) response.on("close", () => {});
+  });
+  const text = "x".repeat(1024 * 1024);
+  await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
+  await pull("waitMs=0");
+  await (await client.createProducer({ topic })).send({ value: Buffer.from(text) });
+  expect((await pull()).map((message) => message.text === text)).toEqual([true]);
+  expect(warnings).toEqual([]);
+});
+
+it("answers pipelined pulls without a warning about listeners", async () => {
+  const warnings = listenerWarnings();
+  const { url } = await servePull();
+  const socket = connect(Number(new URL(url).port), "127.0.0.1");
+  socket.write("POST /pull/jobs HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n".repeat(20));
+  let received = "";
+  for await (const chunk of socket) {
+    received += String(chunk);
+    if (received.match(/"messages"/g)?.length === 20) break;
+  }
+  expect(warnings).toEqual([]);
 });
