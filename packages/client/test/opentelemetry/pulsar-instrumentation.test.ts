@@ -4,6 +4,7 @@ import { SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import type { ReadableSpan } from "@opentelemetry/sdk-trace-node";
 import { afterAll, beforeEach, describe, expect, it } from "vitest";
 import type { MessageListener } from "../../src/consumer/receiving/message-listener.ts";
+import { HandlerStatistics } from "../../src/handling/reports/handler-statistics.ts";
 import { FakeConsumerBroker } from "../consumer/consumer-fixture.ts";
 import { single } from "../consumer/entries.ts";
 import { FakeBroker } from "../producer/producer-fixture.ts";
@@ -142,6 +143,19 @@ describe("a failed send", () => {
     }
     expect(await counted()).toEqual([["RangeError"], ["RangeError", "TypeError"]]);
   });
+});
+
+it("links the span of a handler's batch of two to the second message", async () => {
+  const broker = new FakeConsumerBroker();
+  const consumer = await broker.subscribe();
+  broker.connection.deliver(single(0, "a"), single(1, "b", traced));
+  const batch = [await consumer.receive(), await consumer.receive()] as const;
+  const handler = new HandlerStatistics({ topic: TOPIC, subscription: "s" }, "batch");
+  telemetry.instrumentation.process(batch[0], () => {
+    const call = handler.start(0, () => [...batch]);
+    handler.end(call, 0);
+  });
+  expect(spanOf(telemetry.takeSpans(), `process ${TOPIC}`).links).toMatchObject([{ context: { spanId: SPAN } }]);
 });
 
 class Declined extends Error {

@@ -1,8 +1,17 @@
 // @module-tag quick
+import { channel } from "node:diagnostics_channel";
 import { type Attributes, context, createContextKey, propagation, ROOT_CONTEXT } from "@opentelemetry/api";
-import { AggregationTemporality, MeterProvider, MetricReader, type ViewOptions } from "@opentelemetry/sdk-metrics";
+import {
+  AggregationTemporality,
+  AggregationType,
+  InMemoryMetricExporter,
+  MeterProvider,
+  MetricReader,
+  PeriodicExportingMetricReader,
+  type ViewOptions,
+} from "@opentelemetry/sdk-metrics";
 import { NodeTracerProvider } from "@opentelemetry/sdk-trace-node";
-import { afterEach, describe, expect, it, vi } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { HandlerStatistics } from "../../src/handling/reports/handler-statistics.ts";
 import { attributesOf, MAX_CACHED } from "../../src/opentelemetry/attribute-cache.ts";
 import { BatchedCounter } from "../../src/opentelemetry/batched-counter.ts";
@@ -84,6 +93,53 @@ describe.each([
   });
 });
 
+it.each(["forceFlush", "shutdown"] as const)(
+  "exports pending sums on %s() if the next tick never comes",
+  async (end) => {
+    const exporter = new InMemoryMetricExporter(AggregationTemporality.CUMULATIVE);
+    const exported = vi.spyOn(exporter, "export");
+    // The callback of a dropped instrument must still pass on the sums.
+    const views = [
+      { instrumentName: "pulsewire.circuit_breaker.state", aggregation: { type: AggregationType.DROP } } as const,
+    ];
+    const provider = new MeterProvider({ readers: [new PeriodicExportingMetricReader({ exporter })], views });
+    instrumentation.setMeterProvider(provider);
+    // Jest's fake timers replace it.
+    const faked = vi.spyOn(process, "nextTick").mockImplementation(() => {});
+    handlerOf("slow").start(0, () => []);
+    faked.mockRestore();
+    instrumentation.disable();
+    onTestFinished(() => instrumentation.enable());
+    await provider[end]();
+    const all = exported.mock.lastCall?.[0].scopeMetrics.flatMap(({ metrics }) => metrics);
+    const active = all?.find(({ descriptor }) => descriptor.name === "pulsewire.handler.active");
+    expect(active?.dataPoints).toMatchObject([{ value: 1 }]);
+  },
+);
+
+it("counts each message of a batch under its own topic", async () => {
+  const reader = record(AggregationTemporality.CUMULATIVE);
+  const messages = ["a", "a", "b", "a"].map((name) => ({ topic: `${TOPIC}-${name}` }));
+  const receive = { topic: TOPIC, subscription: "s", consumerName: "c", isDurable: false, isBatch: true, messages };
+  for (const step of ["start", "end"]) channel(`pulsewire:receive:${step}`).publish(receive);
+  expect(await reader.valuesOf("messaging.client.consumed.messages", "messaging.destination.name")).toEqual({
+    [`${TOPIC}-a`]: 3,
+    [`${TOPIC}-b`]: 1,
+  });
+});
+
+it("hides a view's change to a histogram's attributes from other metrics", async () => {
+  const tag: ViewOptions = {
+    instrumentName: "messaging.client.operation.duration",
+    attributesProcessors: [{ process: (given) => Object.assign(given, { tag: "x" }) }],
+  };
+  const reader = record(AggregationTemporality.CUMULATIVE, [tag]);
+  const consumer = await consumerWith(2);
+  await consumer.receive();
+  await consumer.receive();
+  expect(await reader.valuesOf("messaging.client.consumed.messages", "tag")).toEqual({ undefined: 2 });
+});
+
 it("gives a view each measurement's context, and attributes that it may change", async () => {
   const addTenant: ViewOptions = {
     instrumentName: "messaging.client.consumed.messages",
@@ -127,10 +183,13 @@ describe("the attribute cache", () => {
   });
 
   it("keeps an entry until there are too many", () => {
-    const first = attributesOf("send", actor);
-    expect(attributesOf("send", { ...actor })).toBe(first);
-    for (let tenant = 0; tenant < MAX_CACHED; tenant++) attributesOf("send", { topic: `${TOPIC}=${tenant}=` });
-    expect(attributesOf("send", actor)).not.toBe(first);
-    expect(attributesOf("send", actor)).toEqual(first);
+    for (const round of ["a", "b"]) {
+      const first = attributesOf("send", actor);
+      expect(attributesOf("send", { ...actor })).toBe(first);
+      for (let tenant = 0; tenant < MAX_CACHED; tenant++)
+        attributesOf("send", { topic: `${TOPIC}=${round}${tenant}=` });
+      expect(attributesOf("send", actor)).not.toBe(first);
+      expect(attributesOf("send", actor)).toEqual(first);
+    }
   });
 });
