@@ -1,8 +1,8 @@
 // The HTTP responses to the client's errors, for Express and NestJS.
-import { STATUS_CODES } from "node:http";
 import { TooCostlyError } from "@pulsewire/protocol/internal";
 import type { PulsarError, PulsarErrorCode } from "../errors.ts";
 import { isInvalidReply } from "../requests/wire/defined-payload.ts";
+import { http } from "../util/on-demand.cjs";
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -78,7 +78,7 @@ export function problemOfError(error: PulsarError): Problem | undefined {
 
 /** Returns the problem details of RFC 9457. */
 export function bodyOfProblem({ status, detail, code, members }: Problem): Record<string, unknown> {
-  return { type: "about:blank", title: STATUS_CODES[status] ?? "Error", status, detail, code, ...members };
+  return { type: "about:blank", title: http().STATUS_CODES[status] ?? "Error", status, detail, code, ...members };
 }
 
 /** Returns the headers of a response with {@link bodyOfProblem}. */
