@@ -21,3 +21,16 @@ it("refuses another tenant's value every time", () => {
     expect(() => memberOf(tenancy, "jobs=a=", "b")).toThrow("must belong to the topic's tenant");
   }
 });
+
+it("remembers only the id that it has checked", () => {
+  const ids = ["b", "a"];
+  const tenancy = { parts: { ...parts, topicPer: { ...topicPer, of: () => ids.shift() ?? "b" } }, family: undefined };
+  expect(() => memberOf(tenancy, "jobs=a=", "")).toThrow("must belong to the topic's tenant");
+});
+
+it("tells ids apart by their text, and refuses the invalid ones after their valid forms", () => {
+  const tenancy = { parts, family: jobs };
+  const member = (id: unknown) => memberOf(tenancy, "jobs", id);
+  expect([1, "1", 1n, 0, -0, "-0"].map(member)).toEqual(["1", "1", "1", "0", "0", "-0"].map((id) => `jobs=${id}=`));
+  for (const id of [[1], 1.5, undefined]) expect(() => member(id)).toThrow("the tenant's id");
+});

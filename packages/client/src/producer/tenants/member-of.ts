@@ -12,13 +12,14 @@ const known = new WeakMap<Tenancy, Map<unknown, string>>();
  * @throws TypeError for an invalid id or for another tenant's value; or what `topicPer.of` throws
  */
 export function memberOf(tenancy: Tenancy, topic: string, value: unknown): string {
-  const { parts, family } = tenancy;
-  const id = parts.topicPer?.of(value);
+  const { topicPer } = tenancy.parts;
+  const id = topicPer?.of(value) as string;
   const members = known.get(tenancy) ?? new Map<unknown, string>();
   let member = members.get(id);
   if (member !== undefined) return member;
-  checkTenant(parts, topic, value);
-  member = family?.for(id as string).name ?? topic;
+  // A second call of `of` could return another id than the one that is remembered.
+  checkTenant({ topicPer: topicPer && { ...topicPer, of: () => id } }, topic, value);
+  member = tenancy.family?.for(id).name ?? topic;
   if (members.size === MAX_KNOWN_IDS) members.clear();
   known.set(tenancy, members.set(id, member));
   return member;
