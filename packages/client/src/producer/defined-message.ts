@@ -14,14 +14,16 @@ import { memberOf } from "./tenants/member-of.ts";
  */
 export function withDefinedKey<T>(message: EncodedMessage<T>, options: ResolvedProducerOptions<T>): EncodedMessage<T> {
   const { topic, definition, schema, tenancy } = options;
-  if (tenancy?.family !== undefined) checkFamilyMessage(message, topic);
-  if (definition === undefined || message?.value === undefined) return message;
-  if (message.value !== null && message.schema !== undefined && message.schema !== schema) {
+  // A getter could return another tenant's value the second time.
+  const value = message?.value;
+  if (tenancy?.family !== undefined) checkFamilyMessage(message, value, topic);
+  if (definition === undefined || value === undefined) return message;
+  if (value !== null && message.schema !== undefined && message.schema !== schema) {
     throw new InvalidMessageError("schema must be omitted, because the topic definition sets it");
   }
-  const tenant = tenancy && message.value !== null ? encodeForTenant(message, tenancy, options) : undefined;
+  const tenant = tenancy && value !== null ? encodeForTenant(message, value, tenancy, options) : undefined;
   // In a class, these may be getters, which spreading skips.
-  const { value, properties, eventTime } = message;
+  const { properties, eventTime } = message;
   if (definition.encodeWithKey === undefined) {
     if (tenant === undefined) return message;
     const { encoded, member } = tenant;
@@ -47,8 +49,8 @@ export function withDefinedKey<T>(message: EncodedMessage<T>, options: ResolvedP
   return keyed;
 }
 
-function checkFamilyMessage<T>(message: EncodedMessage<T>, topic: string): void {
-  if ((message?.value ?? null) === null) {
+function checkFamilyMessage<T>(message: EncodedMessage<T>, value: unknown, topic: string): void {
+  if (value === undefined || value === null) {
     const problem = "a message to a whole family needs a value, which chooses its tenant";
     throw new InvalidMessageError(`${problem}; send null with a producer of for(id)`, { topic });
   }
@@ -60,17 +62,17 @@ function checkFamilyMessage<T>(message: EncodedMessage<T>, topic: string): void 
 /** Chooses the member of a family, or checks that the value belongs to this one. Also returns the validated value. */
 function encodeForTenant<T>(
   message: EncodedMessage<T>,
+  value: T,
   tenancy: Tenancy,
   { topic, schema }: ResolvedProducerOptions<T>,
 ): { readonly encoded: EncodedValue<T> | undefined; readonly member: string; readonly output: unknown } {
-  const { value } = message;
   try {
     const known = encodedWith(schema, message);
     const validated = known ? undefined : (schema.encode as ValidatingEncode).withOutput?.(value);
     const output = validated ? validated.output : value;
     // A schema without a validator must refuse a value before `of` reads it.
-    const payload = (known ?? validated)?.payload ?? (schema.split ? undefined : schema.encode(value as T));
-    const encoded = payload && { schema, value: value as T, payload, key: known?.key };
+    const payload = (known ?? validated)?.payload ?? (schema.split ? undefined : schema.encode(value));
+    const encoded = payload && { schema, value, payload, key: known?.key };
     return { encoded, member: memberOf(tenancy, topic, output), output };
   } catch (error) {
     throw toSchemaError(error);
