@@ -128,6 +128,7 @@ function changedJson(schema: Schema<unknown>, value: unknown, text: string): Buf
 function isSameJson(parsed: unknown, value: unknown): boolean {
   if (!isContainer(parsed) || !isContainer(value)) return Object.is(parsed, value);
   if (Object.getPrototypeOf(parsed) !== Object.getPrototypeOf(value)) return false;
+  if (typeof value["toJSON"] === "function") return false;
   if (Array.isArray(parsed))
     return parsed.length === value["length"] && parsed.every((item, index) => isSameJson(item, value[index]));
   const names = Object.keys(value);

@@ -35,6 +35,12 @@ it.each<[string, z.ZodType, string, string]>([
   expect(show(schemaOf(validator), stored).trimEnd()).toBe(expected);
 });
 
+it("hides the fields that a transform's toJSON leaves out", () => {
+  const toJSON = { value: () => ({ id: 1 }) };
+  const schema = schemaOf(z.looseObject({}).transform((row) => Object.defineProperty(row, "toJSON", toJSON)));
+  expect(show(schema, '{"id":1,"card":"4111"}').trimEnd()).toBe('{"id":1}');
+});
+
 it("keeps the results of two topics' messages with the same id apart", () => {
   const schema = schemaOf(z.object({ id: z.int() }));
   expect(show(schema, '{"id":1,"card":"4111"}').trimEnd()).toBe('{"id":1}');
