@@ -19,6 +19,8 @@ import type { Schema } from "./schema.ts";
 /** Where protobuf-es, protobufjs, ts-proto and protobuf-ts keep the bytes of unknown fields, to encode them again. */
 const UNKNOWN_FIELDS = ["$unknown", "$unknowns", "_unknownFields", Symbol.for("protobuf-ts/unknown")];
 
+const ESCAPED_COLON = /\\u003a/i;
+
 const MAX_RECENT_BYTES = 1024 * 1024;
 /** A validator may depend on the time. */
 const MAX_RECENT_MS = 1000;
@@ -112,11 +114,12 @@ function changedJson(schema: Schema<unknown>, value: unknown, text: string): Buf
   const json = formatJson(shown);
   if (json === text) return undefined;
   const fields = parseJson(text, "unsafe");
+  const isStored = (other: unknown): boolean => isSameJson(fields, other) && !mayRepeatName(text, json);
   // Often only the white space or the order of the fields differs.
-  if (isSameJson(fields, shown)) return undefined;
+  if (isStored(shown)) return undefined;
   const mark = hiddenFieldsMark(fields, shown);
   // A caller in another language may need all the digits of a decimal.
-  if (mark === "" && isSameJson(fields, parseJson(json, "unsafe"))) return undefined;
+  if (mark === "" && isStored(parseJson(json, "unsafe"))) return undefined;
   const validator = exposedValidatorOf(schema)?.validation.validator;
   if (!hasValidator(schema) || (validator && readsBack(shown, json, planOf(validator), schema)))
     return Buffer.from(json + mark);
@@ -136,4 +139,19 @@ function isSameJson(parsed: unknown, value: unknown): boolean {
     names.length === Object.keys(parsed).length &&
     names.every((name) => Object.hasOwn(parsed, name) && isSameJson(parsed[name], value[name]))
   );
+}
+
+/**
+ * Parsing keeps only the last field of each name, so no validator has seen the others. Each of them adds a colon.
+ *
+ * @param json the same value as `text`, written again
+ */
+function mayRepeatName(text: string, json: string): boolean {
+  return colonsIn(text) !== colonsIn(json) || ESCAPED_COLON.test(text);
+}
+
+function colonsIn(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf(":"); at >= 0; at = text.indexOf(":", at + 1)) count++;
+  return count;
 }

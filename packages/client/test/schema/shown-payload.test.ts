@@ -41,6 +41,15 @@ it("hides the fields that a transform's toJSON leaves out", () => {
   expect(show(schema, '{"id":1,"card":"4111"}').trimEnd()).toBe('{"id":1}');
 });
 
+it.each([
+  ["a repeated name", '{"user":{"card":"4111"},"user":"a"}', '{"user":"a"}'],
+  ["a repeated name with an escape", '{"\\u0075ser":"4111","user":"a"}', '{"user":"a"}'],
+  ["a repeated name beside an escaped colon", '{"user":"4111","user":"\\u003A"}', '{"user":":"}'],
+  ["a repeated name of a date", '{"at":"4111","at":"1970-01-01T00:00:00.000Z"}', '{"at":"1970-01-01T00:00:00.000Z"}'],
+])("sends only the last field of %s", (_name, stored, expected) => {
+  expect(show(schemaOf(z.object({ user: z.string(), at: z.date() }).partial()), stored)).toBe(expected);
+});
+
 it("keeps the results of two topics' messages with the same id apart", () => {
   const schema = schemaOf(z.object({ id: z.int() }));
   expect(show(schema, '{"id":1,"card":"4111"}').trimEnd()).toBe('{"id":1}');
