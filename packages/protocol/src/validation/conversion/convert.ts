@@ -107,6 +107,8 @@ export function convert(
     if (isArray !== Array.isArray(value)) return value;
     let result = value;
     for (const part of all) {
+      // Most fields end here, which is several times as fast as a visit.
+      if (!part.isRest && typeof value[part.key] === placeAt(part).keptType) continue;
       for (const key of keysOf(container, part, value)) {
         const stored = value[key];
         const isUnset = !isArray && (stored === null || stored === undefined);

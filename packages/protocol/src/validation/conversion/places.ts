@@ -40,6 +40,8 @@ export function placeOf(given: unknown): Place {
   }
   // An unknown check may want any of these.
   if (place.isOpaque && types.has("any")) types.add("date").add("bigint").add("number");
+  if (!(place.hasFallback || types.has("date") || types.has("bigint")))
+    place.keptType = ["string", "number", "boolean"].find((type) => types.has(type));
   return place;
 }
 

@@ -5,11 +5,12 @@ import { otherForm } from "./scalars.ts";
 import type { Container, Part, Place } from "./structure.ts";
 
 /** Returns the keys of a value that a part applies to. */
-export function keysOf({ isArray, parts }: Container, part: Part, value: Fields): readonly (string | number)[] {
+export function keysOf({ isArray, parts, keys }: Container, part: Part, value: Fields): readonly (string | number)[] {
   if (!part.isRest) return [part.key];
-  if (isArray) return [...Object(value).keys()].slice(parts.length);
-  const named = new Set(parts.map(({ key }) => key));
-  return Object.keys(value).filter((key) => !named.has(key) && (part.hasKey?.(key) ?? true));
+  if (!isArray) return Object.keys(value).filter((key) => !keys.has(key) && (part.hasKey?.(key) ?? true));
+  const indexes = [];
+  for (let index = parts.length; index < Object(value).length; index++) indexes.push(index);
+  return indexes;
 }
 
 /**
@@ -43,6 +44,6 @@ export function mayAccept({ types, literals, isOpaque, coerces }: Place, value: 
 
 /** Whether a branch drops a field of the value that another branch has. */
 export function dropsField(branch: Container, others: readonly Container[], value: Fields): boolean {
-  const isDropped = ({ key }: Part): boolean => key in value && !branch.parts.some((part) => part.key === key);
+  const isDropped = ({ key }: Part): boolean => key in value && !branch.keys.has(key);
   return branch.isArray === false && !branch.keepsRest && others.some(({ parts }) => parts.some(isDropped));
 }

@@ -19,6 +19,8 @@ export interface Place {
   isOpaque?: boolean;
   /** Set while the schemas behind a function are read. */
   isGuess?: boolean | undefined;
+  /** A scalar type whose values need no conversion here. */
+  keptType?: string | undefined;
   /** The answer of `nullRuleOf()`. */
   nullRule?: NullRule;
   /** Whether it has a union of Zod or Valibot without a discriminator. */
@@ -34,6 +36,8 @@ export interface Container {
   /** Undefined for an intersection, whose parts each apply to the whole value. */
   readonly isArray?: boolean | undefined;
   readonly parts: readonly Part[];
+  /** The keys of `parts`. */
+  readonly keys: ReadonlySet<string>;
   /** The parts, followed by those for the other keys. */
   readonly all: readonly Part[];
   /** Whether the output has the keys that `parts` lacks. */
@@ -69,7 +73,7 @@ export function addContainer(
   // Setting that key would replace the prototype.
   const own = parts.filter(({ key }) => key !== "__proto__");
   const all = [...own, ...rests.map((rest) => ({ ...rest, isRest: true }))];
-  containers.push({ isArray, parts: own, all, keepsRest, isGuess });
+  containers.push({ isArray, parts: own, keys: new Set(own.map(({ key }) => key)), all, keepsRest, isGuess });
 }
 
 export function listParts(schemas: object = []): Part[] {
