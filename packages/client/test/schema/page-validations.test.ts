@@ -12,3 +12,12 @@ it.each<[string, object, number]>([
   defineTopic({ name: "t", validator }).stringify(value as never);
   expect(runs).toBe(expected);
 });
+
+it("prefers the branch of a union in which no fallback replaces a page's number", () => {
+  const validator = z.union([
+    z.object({ n: z.number().min(5).catch(5), at: z.string() }),
+    z.object({ n: z.number(), at: z.date() }),
+  ]);
+  const value = { n: 1, at: new Date(0) };
+  expect(defineTopic({ name: "t", validator }).parse(JSON.stringify(value))).toEqual(value);
+});
