@@ -103,6 +103,18 @@ it("follows a deep value through a union of recursive records that share a field
   expect(show(schema, nested('{"next":null,"n":1,"card":"4111"}')).trimEnd()).toBe(nested('{"next":null,"n":1}'));
 });
 
+it("shows a field of a union's record by the type of its map too", () => {
+  const record = (name: string, field: string, type: unknown) => ({
+    type: "record",
+    name,
+    fields: [{ name: field, type }],
+  });
+  const union = [record("Named", "a", record("X", "x", "int")), { type: "map", values: record("Y", "y", "int") }];
+  const schema: Schema<unknown> = Schema.json({ definition: record("Order", "u", union) });
+  const shown = show(schema, '{"u":{"a":{"x":1,"y":2,"z":3},"b":{"x":1,"y":2}}}');
+  expect(shown.trimEnd()).toBe('{"u":{"a":{"x":1,"y":2},"b":{"y":2}}}');
+});
+
 it("keeps a map's entry that is named __proto__", () => {
   const fields = [{ name: "map", type: { type: "map", values: "int" } }];
   const schema: Schema<unknown> = Schema.json({ definition: { type: "record", name: "Order", fields } });
