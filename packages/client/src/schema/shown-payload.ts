@@ -19,7 +19,8 @@ import type { Schema } from "./schema.ts";
 /** Where protobuf-es, protobufjs, ts-proto and protobuf-ts keep the bytes of unknown fields, to encode them again. */
 const UNKNOWN_FIELDS = ["$unknown", "$unknowns", "_unknownFields", Symbol.for("protobuf-ts/unknown")];
 
-const ESCAPED_COLON = /\\u003a/i;
+/** Matches an escaped backslash too, because its second half starts no escape. */
+const COLON_OR_BACKSLASH_ESCAPE = /\\(?:u003[aA]|\\)/g;
 
 const MAX_RECENT_BYTES = 1024 * 1024;
 /** A validator may depend on the time. */
@@ -147,11 +148,14 @@ function isSameJson(parsed: unknown, value: unknown): boolean {
  * @param json the same value as `text`, written again
  */
 function mayRepeatName(text: string, json: string): boolean {
-  return colonsIn(text) !== colonsIn(json) || ESCAPED_COLON.test(text);
+  return colonsIn(text) !== colonsIn(json);
 }
 
 function colonsIn(text: string): number {
   let count = 0;
   for (let at = text.indexOf(":"); at >= 0; at = text.indexOf(":", at + 1)) count++;
+  if (text.includes("\\u003")) {
+    for (const [found] of text.matchAll(COLON_OR_BACKSLASH_ESCAPE)) if (found !== "\\\\") count++;
+  }
   return count;
 }

@@ -25,6 +25,11 @@ it("sends JSON without hidden fields as it is stored", () => {
   expect(show(schemaOf(z.object({ at: z.date(), n: z.number() })), text)).toBe(text);
 });
 
+it.each(["\\u003a", "\\u003A", "\\\\u003a", "\\\\\\u003a", "\\u005cu003a"])("keeps all digits beside %s", (user) => {
+  const text = `{"user":"${user}","n":1.10000000000000000001}`;
+  expect(show(schemaOf(z.object({ user: z.string(), n: z.number() })), text)).toBe(text);
+});
+
 it.each<[string, z.ZodType, string, string]>([
   ["a shorter list", z.array(z.int()).transform((list) => list.slice(0, 1)), "[1, 2]", "[1]"],
   ["a longer list", z.array(z.int()).transform((list) => [list[0], 2]), "[1]", "[1,2]"],
