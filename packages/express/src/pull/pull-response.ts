@@ -101,6 +101,8 @@ export class PullResponse {
     const disconnect = (): void => void response.destroy();
     // `pipeline()` would add seven of the ten `close` listeners that Node accepts without a warning.
     body.on("error", disconnect).pipe(response.type("json").on("error", disconnect));
+    // The `data` listener would otherwise read the rest at once.
+    this.#gone.addEventListener("abort", () => body.destroy());
     // Reports progress.
     body.on("data", () => {
       stalled.refresh();
