@@ -213,6 +213,21 @@ it.each([
   await Promise.all([send(1), send(1)]);
 });
 
+it("stores accepted WebSocket messages that are being encrypted while another producer fills the heap", async () => {
+  const setup = await setUp();
+  const sends = await Promise.all([webSocket(encrypted)(setup), webSocket(encrypted)(setup)]);
+  const bursts = sends.map((send) => Promise.allSettled(Array.from({ length: 100 }, (_, id) => send(id))));
+  for (const results of await Promise.all(bursts))
+    expect(results.map(({ status }) => status).join(" ")).toMatch(/^(fulfilled )+(rejected ?)+$/);
+});
+
+it("counts the properties of an encrypted WebSocket message before it accepts the next", async () => {
+  const producer = await webSocketClient(await setUp()).createProducer({ topic: "plain", ...encrypted() });
+  const send = (size: number) => producer.send({ value: new Uint8Array(1), properties: { padding: "x".repeat(size) } });
+  const results = await Promise.allSettled([1, LIMIT_BYTES, 1].map(send));
+  expect(results.map(({ status }) => status)).toEqual(["fulfilled", "rejected", "rejected"]);
+});
+
 it("releases the sends of a WebSocket producer that closes without draining", async () => {
   const producer = await webSocketClient(await setUp()).createProducer({ topic: keyed });
   const flooded = flood((id) => producer.send({ value: { id } }));

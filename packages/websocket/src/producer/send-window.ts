@@ -107,9 +107,8 @@ export class SendWindow {
   }
 
   /** Adds a message. If the window is full, blocks or rejects it according to `blockIfQueueFull`. */
-  add(message: OutgoingMessage): void {
+  add(message: OutgoingMessage, hasHeap: boolean = this.account.admits(message.heapBytes)): void {
     const fits = this.#waiting.length === 0 && this.#fits(message);
-    const hasHeap = this.account.admits(message.heapBytes);
     if (!hasHeap || !(fits || this.#limits.blockIfQueueFull)) {
       message.outcome.reject(this.refusal(hasHeap ? QUEUE_IS_FULL : SEND_HEAP_IS_FULL));
       return;
