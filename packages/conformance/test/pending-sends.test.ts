@@ -195,6 +195,12 @@ async function binaryBytes({ client }: Setup): Promise<SendBytes> {
   return (size) => producer.send({ value: new Uint8Array(), properties: { padding: "x".repeat(size) } });
 }
 
+async function listsAndSends({ client }: Setup): Promise<SendBytes> {
+  const producer = await client.createProducer({ topic: "plain", blockIfQueueFull: true, maxPendingMessages: 1 });
+  const message = { value: new Uint8Array(1) };
+  return (length) => (length === 1 ? producer.send(message) : producer.sendMany(Array.from({ length }, () => message)));
+}
+
 function webSocketBytes(options: () => object = () => ({})): (setup: Setup) => Promise<SendBytes> {
   return async (setup) => {
     const producer = await webSocketClient(setup).createProducer({ topic: "plain", ...options() });
@@ -204,6 +210,7 @@ function webSocketBytes(options: () => object = () => ({})): (setup: Setup) => P
 
 it.each([
   ["the binary client", binaryBytes, [1, LIMIT_BYTES, 1]],
+  ["a mix of sendMany() and send()", listsAndSends, [5, 2000, 1]],
   ["the WebSocket client", webSocketBytes(), [1, LIMIT_BYTES, 1]],
   ["the WebSocket client with encryption", webSocketBytes(encrypted), [60_000, 60_000, 60_000, 1, 1]],
 ])("stores no message of a burst behind a refused one in %s", async (_, way, sizes) => {

@@ -57,6 +57,7 @@ export class MessageLists {
   readonly #account: SendAccount = new SendAccount();
   /** Lists with messages that are not submitted, in call order, each with the async context of its caller. */
   readonly #paused: Map<MessageList, AsyncResource> = new Map();
+  #refusal: Failure | undefined;
   #isResumeDue = false;
   #isSubmitting = false;
 
@@ -65,6 +66,11 @@ export class MessageLists {
     this.#topic = topic;
     this.#target = target;
     this.#submit = submit;
+  }
+
+  /** Set for the rest of a burst in which the heap had no room for a list. */
+  get refusal(): Failure | undefined {
+    return this.#account.isRefusing ? this.#refusal : undefined;
   }
 
   send(
@@ -89,8 +95,10 @@ export class MessageLists {
     } catch (error) {
       list.failure ??= { error };
     }
-    if (!this.#account.admits(heapBytes))
-      list.failure ??= { error: new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: this.#topic }) };
+    if (!this.#account.admits(heapBytes)) {
+      this.#refusal = { error: new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: this.#topic }) };
+      list.failure ??= this.#refusal;
+    }
     this.#account.add(heapBytes);
     if (list.failure !== undefined) this.#submitRest(list);
     else if (options?.transaction !== undefined) {

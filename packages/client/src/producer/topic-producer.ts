@@ -157,10 +157,11 @@ export class TopicProducer<T> implements Producer<T>, Closable {
   send<V = T>(message: ProducerMessage<V>, given?: SendOptions): Promise<MessageId> {
     const options = given === undefined ? undefined : optionsOrRefusal("send()", given);
     if (options instanceof Refusal) return options.promise;
+    const { refusal } = this.#lists;
     // This message is encoded now, and must not overtake earlier ones.
-    if (this.#isOpen) this.#lists.submitAll();
+    if (this.#isOpen && refusal === undefined) this.#lists.submitAll();
     const promise = new Promise<MessageId>(this.#capture);
-    this.#submit(message, options, this.#capturedResolve, this.#capturedReject, this.#failureIfEnded());
+    this.#submit(message, options, this.#capturedResolve, this.#capturedReject, this.#failureIfEnded() ?? refusal);
     return promise;
   }
 
