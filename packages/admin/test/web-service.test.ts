@@ -131,11 +131,8 @@ describe("with several hosts", () => {
     return admin;
   }
 
-  async function stopped(): Promise<FakeService> {
-    const service = await serve();
-    await once(service.server.close(), "close");
-    return service;
-  }
+  // Another test's server could take the port of a server that has stopped.
+  const stopped = (port: 1 | 2) => ({ url: `http://127.0.0.1:${port}` });
 
   const failures: [string, Respond][] = [
     ["a lost connection", (response) => response.destroy()],
@@ -144,7 +141,7 @@ describe("with several hosts", () => {
 
   it("sends a change to the next host if one refuses the connection", async () => {
     const working = await serve();
-    await adminOfAll([await stopped(), working]).topics.skipMessages("t", "s", 1);
+    await adminOfAll([stopped(1), working]).topics.skipMessages("t", "s", 1);
     expect(working.requests).toHaveLength(1);
   });
 
@@ -196,7 +193,7 @@ describe("with several hosts", () => {
   });
 
   it("rejects once every host has failed", async () => {
-    await expect(adminOfAll([await stopped(), await stopped()]).tenants.getTenants()).rejects.toMatchObject({
+    await expect(adminOfAll([stopped(1), stopped(2)]).tenants.getTenants()).rejects.toMatchObject({
       code: "CONNECT",
       message: expect.stringContaining("ECONNREFUSED"),
     });
