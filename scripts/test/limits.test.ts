@@ -7,10 +7,18 @@ const WORST_CASES = "conformance/test/resources/fuzz-worst-cases.mjs";
 const SCHEMAS = "client/test/schema/limits.test.ts";
 const DECODING = "client/test/consumer/decoding.test.ts";
 const BUDGET = "client/test/util/memory-budget.test.ts";
+const SENDS = "conformance/test/pending-sends.test.ts";
 const ROUTES = "express/test/small-heap/routes.test.ts";
 
 /** Maps each row of limits.md to files in packages/, and each file to the titles of tests or of their cases. */
 const TESTS: Record<string, Record<string, [string, ...string[]]>> = {
+  "In full batches": { [SENDS]: ["batches"] },
+  "In the WebSocket client, without encryption": { [SENDS]: ["the WebSocket client"] },
+  "With many keys, or blocked": { [SENDS]: ["keyed messages", "blocked messages"] },
+  "With a signal, a transaction, interceptors or a scalable topic": {
+    [SENDS]: ["messages with a signal", "a transaction", "intercepted messages"],
+  },
+  "With tracing or metrics, or in a NestJS `emit()`": { [SENDS]: ["NestJS", "NestJS before it has connected"] },
   "Binary protocol frame": {
     [SERVERS]: ["answers a frame just within 5 MiB and 10 KiB, and disconnects above"],
     "broker/test/server/hostile-client.test.ts": ["closes the connection on the header of an oversized frame"],

@@ -24,7 +24,7 @@ const OTHER_TOOLS_FLAGS = Object.values({
   v8: "--expose-gc --no-expose-gc --max-old-space-size --max-old-space-size-percentage --max-semi-space-size",
   "pulsar-admin": "--all-version --enable --global",
   curl: "--http2 --noproxy",
-  deno: "--allow-all",
+  deno: "--allow-all --allow-sys",
   esbuild: "--banner --bundle --format --platform",
   jest: "--detectOpenHandles",
   protoc: "--descriptor_set_out --include_imports",

@@ -1,4 +1,3 @@
-// @module-tag quick
 import { channel } from "node:diagnostics_channel";
 import { type Attributes, context, createContextKey, propagation, ROOT_CONTEXT } from "@opentelemetry/api";
 import {
