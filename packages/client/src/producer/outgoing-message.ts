@@ -127,7 +127,7 @@ export class OutgoingMessage {
     this.sizeBytes = payload.length + MESSAGE_OVERHEAD_BYTES;
   }
 
-  /** What it counts against the heap while it waits outside the memory limit. */
+  /** Its heap cost while it waits outside the memory limit. */
   get waitingHeapBytes(): number {
     const payloadBytes = this.borrowedBytes ?? this.payload.length;
     const fieldBytes = this.sizeBytes - MESSAGE_OVERHEAD_BYTES - payloadBytes;

@@ -95,7 +95,7 @@ export class Permits {
     return Math.min(this.#ownLimitBytes, Math.max(share.fixedBytes, this.#hasSeenChunk ? share.onDemandBytes : 0));
   }
 
-  /** What the queue may hold of the messages that have arrived. Its share can shrink after it has asked for them. */
+  /** The limit for messages that have already arrived. A share can shrink after its permits were sent. */
   get roomBytes(): number {
     return Math.max(this.limitBytes, Math.min(this.#ownLimitBytes, this.#share?.unusedBytes ?? 0));
   }

@@ -2,7 +2,7 @@
 const GUARANTEED_SHARE = 1 / 4;
 /** The part of the limit that follows the traffic. Fixed queues divide the rest equally. */
 const EARNED_SHARE = 1 / 2;
-/** What a queue earns for each byte that it receives. It is small, because a burst leaves its last permits unused. */
+/** The room earned for each byte received. It is small, because a burst leaves its last permits unused. */
 const EARNED_PER_BYTE = 1 / 16;
 /** A queue gets more than an equal share only while all permits stand for less than this multiple of the limit. */
 const OVERCOMMIT = 1.5;
@@ -69,7 +69,7 @@ export class PrefetchShare {
     return this.#budget.limitBytes / Math.max(1, this.#budget.countQueues());
   }
 
-  /** What the messages and the permits of the other queues leave. */
+  /** The bytes left after the messages and permits of the other queues. */
   get #grantableBytes(): number {
     const { limitBytes, totals } = this.#budget;
     const othersBytes = totals.reservedBytes - this.#reservedBytes;
@@ -77,7 +77,7 @@ export class PrefetchShare {
     return Math.min(this.unusedBytes, Math.max(limitBytes * OVERCOMMIT - othersBytes, leastBytes));
   }
 
-  /** What the messages of the other queues leave. */
+  /** The bytes left after the messages of the other queues. */
   get unusedBytes(): number {
     const { limitBytes, totals } = this.#budget;
     return limitBytes - (totals.queuedBytes - this.#queuedBytes);

@@ -2,7 +2,7 @@ import { type AvroSchema, isContainer } from "@pulsewire/protocol/internal";
 import { parseOwnDefinition } from "../avro/avro-info.ts";
 import type { Schema } from "../schema.ts";
 
-/** What a definition allows at one place in a value. JSON does not name a union's branch, so every branch counts. */
+/** The types allowed at one place in a value. JSON does not name a union's branch, so every branch counts. */
 interface Place {
   readonly isAny: boolean;
   readonly takesString: boolean;
