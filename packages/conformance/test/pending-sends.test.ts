@@ -187,6 +187,20 @@ it.each([
   expect(new Set(errors).size).toBe(1);
 });
 
+it.each([
+  ["full batches", {}],
+  ["a queue that blocks", BLOCKS],
+  ["a queue that rejects", { maxPendingMessages: 5 }],
+])("shares one error among the refused lists of each length, with %s", async (_, options) => {
+  const producer = await (await setUp()).client.createProducer({ topic: "plain", ...options });
+  const message = { value: new Uint8Array(1) };
+  const errors = await flood((id) => producer.sendMany(id % 2 === 0 ? [message] : [message, message]));
+  const distinct = [...new Set(errors as SendManyError[])];
+  const refused = distinct.filter(({ results }) => results.every(({ status }) => status === "rejected"));
+  expect(errors.length).toBeGreaterThan(SENDS / 2);
+  expect(refused.map(({ results }) => results.length).sort()).toEqual([1, 2]);
+});
+
 type SendBytes = (size: number) => Promise<unknown>;
 
 async function binaryBytes({ client }: Setup): Promise<SendBytes> {

@@ -57,6 +57,8 @@ export class MessageLists {
   readonly #account: SendAccount = new SendAccount();
   /** Lists with messages that are not submitted, in call order, each with the async context of its caller. */
   readonly #paused: Map<MessageList, AsyncResource> = new Map();
+  /** The errors of this burst's lists that failed as a whole, by cause and length. */
+  readonly #sharedErrors: Map<unknown, Map<number, SendManyError>> = new Map();
   #refusal: Failure | undefined;
   #isResumeDue = false;
   #isSubmitting = false;
@@ -95,10 +97,9 @@ export class MessageLists {
     } catch (error) {
       list.failure ??= { error };
     }
-    if (!this.#account.admits(heapBytes)) {
+    if (!this.#account.isRefusing && !this.#account.admits(heapBytes))
       this.#refusal = { error: new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: this.#topic }) };
-      list.failure ??= this.#refusal;
-    }
+    list.failure ??= this.refusal;
     this.#account.add(heapBytes);
     if (list.failure !== undefined) this.#submitRest(list);
     else if (options?.transaction !== undefined) {
@@ -184,7 +185,7 @@ export class MessageLists {
     if (list.settled === list.messages.length) {
       this.#account.add(-list.heapBytes);
       if (list.errors.size === 0) list.result.resolve(list.ids as MessageId[]);
-      else list.result.reject(this.#errorOf(list));
+      else list.result.reject(this.#sharedErrorOf(list) ?? this.#errorOf(list));
     }
     this.scheduleResume();
   }
@@ -223,6 +224,19 @@ export class MessageLists {
     const context = this.#paused.get(list);
     this.#paused.delete(list);
     context?.runInAsyncScope(() => this.#submitRest(list));
+  }
+
+  /** Returns undefined unless all messages have one error. A burst would otherwise fill the heap with stack traces. */
+  #sharedErrorOf(list: MessageList): SendManyError | undefined {
+    const { length } = list.messages;
+    const cause = list.errors.get(0);
+    if (list.errors.size < length) return undefined;
+    for (const error of list.errors.values()) if (error !== cause) return undefined;
+    if (this.#sharedErrors.size === 0) queueMicrotask(() => this.#sharedErrors.clear());
+    const byLength = this.#sharedErrors.get(cause) ?? new Map<number, SendManyError>();
+    const shared = byLength.get(length) ?? this.#errorOf(list);
+    this.#sharedErrors.set(cause, byLength.set(length, shared));
+    return shared;
   }
 
   #errorOf({ messages, ids, errors }: MessageList): SendManyError {
