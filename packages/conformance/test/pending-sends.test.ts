@@ -270,6 +270,15 @@ it("shares the limit among clients, and leaves room for those that are not stuck
   await flooded;
 });
 
+it("accepts the sends of a tenant while the lists of another fill the heap", async () => {
+  const producer = await (await setUp()).client.createProducer({ topic: family });
+  const [busy, idle] = [{ value: { id: 0 } }, { value: { id: 1 } }];
+  await producer.sendMany([busy, idle]);
+  const flooded = flood(() => producer.sendMany([busy]));
+  await Promise.all([producer.sendMany([idle]), producer.send(idle)]);
+  expect((await flooded).length).toBeGreaterThan(0);
+});
+
 it("pauses a list that is longer than the limit, with blockIfQueueFull", async () => {
   const { client } = await setUp();
   const producer = await client.createProducer({ topic: keyed, blockIfQueueFull: true });

@@ -97,7 +97,8 @@ export class MessageLists {
     } catch (error) {
       list.failure ??= { error };
     }
-    if (!this.#account.isRefusing && !this.#account.admits(heapBytes))
+    // Only a list that must wait is refused here. Otherwise its messages are, which spares a family's other tenants.
+    if (this.#paused.size > 0 && !this.#account.isRefusing && !this.#account.admits(heapBytes))
       this.#refusal = { error: new MemoryBufferIsFullError(SEND_HEAP_IS_FULL, { topic: this.#topic }) };
     list.failure ??= this.refusal;
     this.#account.add(heapBytes);
