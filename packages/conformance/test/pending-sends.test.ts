@@ -6,7 +6,7 @@ import { Logger } from "@nestjs/common";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { type ProducerOptions, PulsarClient, Schema, type SendManyError, type SendOptions } from "@pulsewire/client";
 import { PulsarClientProxy } from "@pulsewire/nestjs";
-import { sendHeap } from "@pulsewire/protocol/internal";
+import { Deferred, sendHeap } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import Pulsar from "@pulsewire/pulsar-client";
 import { MessageEncryption, PulsarWebSocketClient } from "@pulsewire/websocket";
@@ -179,12 +179,57 @@ it.each([
 });
 
 it.each([
-  ["has connected", connected(nest), 3584],
-  ["has not connected", nest, 7168],
-])("stores the events that fit when NestJS %s, and shares the error of the rest", async (_, way, eventBytes) => {
-  const errors = await flood(await way(await setUp()));
-  expect((SENDS - errors.length) * eventBytes).toBeGreaterThan(0.8 * LIMIT_BYTES);
-  expect(new Set(errors).size).toBe(1);
+  ["has connected", connected(nest), 3584, 1],
+  ["has not connected", nest, 7168, 2],
+])(
+  "stores the events that fit when NestJS %s, and shares the errors of the rest",
+  async (_, way, eventBytes, count) => {
+    const errors = await flood(await way(await setUp()));
+    expect((SENDS - errors.length) * eventBytes).toBeGreaterThan(0.8 * LIMIT_BYTES);
+    expect(new Set(errors).size).toBe(count);
+  },
+);
+
+it("refuses the excess of a NestJS burst before it ends, for that topic only, and reports each event", async () => {
+  const proxy = new PulsarClientProxy({ client: (await setUp()).client });
+  onTestFinished(() => proxy.close());
+  const reported: unknown[] = [];
+  proxy.on("sendError", ({ topic }) => reported.push(topic));
+  await Promise.all([proxy.publishTo(keyed, { id: 0 }), proxy.publishTo(family, { id: 0 })]);
+  let refused = 0;
+  for (let id = 0; id < SENDS; id++) proxy.emit(keyed, { id }).subscribe({ error: () => refused++ });
+  proxy.emitBatch(keyed, [{ id: 0 }, { id: 1 }]).subscribe({ error: () => (refused += 2) });
+  expect(refused).toBeGreaterThan(0.9 * SENDS);
+  expect(reported).toEqual([]);
+  await proxy.publishTo(family, { id: 0 });
+  await proxy.close();
+  expect(reported).toEqual(Array.from({ length: refused }, () => "persistent://public/default/keyed"));
+  expect(sendHeap.usedBytes).toBe(0);
+});
+
+it("retries a handler whose NestJS burst is refused, unless it subscribes to the results", async () => {
+  const { client } = await setUp();
+  const proxy = new PulsarClientProxy({ client });
+  onTestFinished(() => proxy.close());
+  await proxy.publishTo(keyed, { id: 0 });
+  const calls: string[] = [];
+  const ended = new Deferred<void>();
+  const handler = (name: string): void => {
+    const isFirst = !calls.includes(name);
+    calls.push(name);
+    if (name === "last") ended.resolve();
+    for (let id = 0; isFirst && !ended.isSettled && id < SENDS; id++) {
+      const receipt = proxy.emit(keyed, { id });
+      if (name === "subscribes") receipt.subscribe({ error() {} });
+    }
+  };
+  const topic = defineTopic({ name: "calls", validator: z.string() });
+  const retry = { maxAttempts: 2, minDelayMs: 1, mode: "inline" } as const;
+  await client.createWorker({ topic, subscription: "s", ordering: "topic", retry, handler });
+  const producer = await client.createProducer({ topic });
+  await producer.sendMany(["ignores", "subscribes", "last"].map((value) => ({ value })));
+  await ended.promise;
+  expect(calls).toEqual(["ignores", "ignores", "subscribes", "last"]);
 });
 
 it.each([

@@ -22,9 +22,9 @@ import {
 type Send<T> = (producer: Producer<unknown>, options: SendOptions | undefined) => Promise<T>;
 
 /** The heap that a call takes beside its send, as measured on 64-bit Node. A deadline doubles it. */
-const CALL_BYTES = 2560;
+export const CALL_BYTES = 2560;
 /** The calls of a burst are all counted before their sends are, so they must leave those a third of the room. */
-const SHARE_OF_FREE = 2;
+export const SHARE_OF_FREE = 2;
 
 /** Publishes events in call order and tracks them until they settle. */
 export class EventPublisher {

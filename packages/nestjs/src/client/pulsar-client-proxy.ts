@@ -24,11 +24,12 @@ import {
   isFamily,
   isIssuerOutage,
   partsOf,
+  queueMicrotask,
   TOKEN_RETRY_MS,
   topicNameOf,
 } from "@pulsewire/protocol/internal";
 import type { RequestDefinition, TopicDefinition } from "@pulsewire/protocol/topics";
-import { connectable, defer, firstValueFrom, lastValueFrom, Observable, Subject } from "rxjs";
+import { connectable, defer, firstValueFrom, lastValueFrom, Observable, Subject, throwError } from "rxjs";
 import { isFromModule, openConnection } from "../connection.ts";
 import { addEvent, releasedOnSubscribe } from "../context/handler-events.ts";
 import { joinTransaction, publishEvent } from "../context/handler-transaction.ts";
@@ -50,6 +51,7 @@ import {
   resolveProxyOptions,
 } from "./client-proxy-options.ts";
 import { DeclaringClient } from "./client-topics.ts";
+import { EventBursts } from "./event-bursts.ts";
 import { EventPublisher } from "./event-publisher.ts";
 import { FLUSH } from "./flush-events.ts";
 
@@ -103,6 +105,7 @@ export class PulsarClientProxy extends ClientProxy {
   readonly #advice: Advice = new Advice(this.#logger);
   readonly #jsonStrings: JsonStringWarning = new JsonStringWarning(this.#logger);
   readonly #listeners: Set<(failure: PulsarSendError) => void> = new Set();
+  readonly #bursts: EventBursts = new EventBursts((topic, error) => this.#onSendError(topic, error));
   /** Replaced when the proxy reopens, because a closed log no longer limits repeats. */
   #log: OperatorLog = new OperatorLog("the proxy", this.#logger);
   #open: Open | undefined;
@@ -269,6 +272,8 @@ export class PulsarClientProxy extends ClientProxy {
   override emit<TResult = PulsarReceipt, TInput = unknown>(pattern: unknown, data: TInput): Observable<TResult>;
   override emit<TResult>(pattern: unknown, data: unknown, extra?: unknown): Observable<TResult> {
     refuseBareFields("emit()", extra);
+    const refusal = this.#bursts.add(this.#nameOf(pattern), 1);
+    if (refusal !== undefined) return this.#refuse(refusal);
     // Nest's own chain of operators costs more than the publish, so it only gets the calls that it rejects.
     const isMissing = (pattern ?? null) === null || (data ?? null) === null;
     const receipt = new Subject<TResult>();
@@ -299,6 +304,15 @@ export class PulsarClientProxy extends ClientProxy {
     } catch (error) {
       fail(error);
     }
+  }
+
+  /** The result fails on subscription, so that it holds no subscriber for the rest of the burst. */
+  #refuse(error: PulsarError): Observable<never> {
+    const event = addEvent();
+    // Deferred, because the caller may still take over the event by subscribing.
+    if (event !== undefined) queueMicrotask(() => event.onFailed(error));
+    const failure = throwError(() => error);
+    return this.#resultOf(failure, event);
   }
 
   /** A transaction waits for its own events, and a skip discards them. */
@@ -344,6 +358,8 @@ export class PulsarClientProxy extends ClientProxy {
   emitBatch(pattern: unknown, events: readonly unknown[]): Observable<PulsarReceipt[]>;
   emitBatch(pattern: unknown, events: readonly unknown[], extra?: unknown): Observable<PulsarReceipt[]> {
     refuseBareFields("emitBatch()", extra);
+    const refusal = events?.length > 0 ? this.#bursts.add(this.#nameOf(pattern), events.length) : undefined;
+    if (refusal !== undefined) return this.#refuse(refusal);
     const fail = (error: unknown): never => {
       this.#onSendError(pattern, error);
       throw error;
