@@ -1,4 +1,4 @@
-import type { Attributes, Counter, Histogram, Meter } from "@opentelemetry/api";
+import type { Attributes, Histogram, Meter } from "@opentelemetry/api";
 import { BatchedCounter } from "./batched-counter.ts";
 import { errorType } from "./error-type.ts";
 import { HandlerMetrics } from "./handler-metrics.ts";
@@ -13,7 +13,7 @@ export type Failure = { readonly error?: unknown } | undefined;
 /** The client metrics from the semantic conventions, plus Pulsewire's own handler metrics. */
 export class MessagingMetrics {
   readonly handlers: HandlerMetrics;
-  readonly #sent: Counter;
+  readonly #sent: BatchedCounter;
   readonly #consumed: BatchedCounter;
   readonly #operationDuration: Histogram;
   readonly #processDuration: Histogram;
@@ -21,10 +21,12 @@ export class MessagingMetrics {
   constructor(meter: Meter, isRecording: () => boolean) {
     const duration = { unit: "s", advice: { explicitBucketBoundaries: BOUNDARIES } };
     // An aborted send counts as sent if its message stays in the queue.
-    this.#sent = meter.createCounter("messaging.client.sent.messages", {
-      description: "Number of messages producer attempted to send to the broker.",
-      unit: "{message}",
-    });
+    this.#sent = new BatchedCounter(
+      meter.createCounter("messaging.client.sent.messages", {
+        description: "Number of messages producer attempted to send to the broker.",
+        unit: "{message}",
+      }),
+    );
     this.#consumed = new BatchedCounter(
       meter.createCounter("messaging.client.consumed.messages", {
         description: "Number of messages that were delivered to the application.",
@@ -39,13 +41,16 @@ export class MessagingMetrics {
       description: "Duration of processing operation.",
       ...duration,
     });
-    this.handlers = new HandlerMetrics(meter, duration, isRecording, this.#consumed.flush);
+    this.handlers = new HandlerMetrics(meter, duration, isRecording, () => {
+      this.#sent.flush();
+      this.#consumed.flush();
+    });
   }
 
   /** Records a `send()` that has settled. The conventions forbid counting a message that never left the client. */
   sent(operation: OperationAttributes, durationMs: number, failure: Failure, wasSent: boolean): void {
     const attributes = withError(operation, failure);
-    if (wasSent) this.#sent.add(1, attributes);
+    if (wasSent) this.#sent.add(1, failure === undefined ? operation.ofMetrics : { ...attributes });
     this.#operationDuration.record(durationMs / 1000, attributes);
   }
 

@@ -43,6 +43,8 @@ export class SendTelemetry {
     const send = published as SendDiagnostics;
     const open = this.#open.get(send);
     if (open === undefined) return;
+    // Minor collections keep a WeakMap's values, which would move every span to the old generation.
+    this.#open.delete(send);
     const { span, operation, startedAtMs } = open;
     if (send.messageId === undefined) recordFailure(span, send.error);
     else span.setAttribute("messaging.message.id", send.messageId.toString());

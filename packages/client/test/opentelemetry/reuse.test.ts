@@ -106,6 +106,10 @@ it.each(["forceFlush", "shutdown"] as const)(
     // Jest's fake timers replace it.
     const faked = vi.spyOn(process, "nextTick").mockImplementation(() => {});
     handlerOf("slow").start(0, () => []);
+    for (const messageId of ["1:0", "1:1"]) {
+      const send = { topic: TOPIC, producerName: "p", message: {}, messageId };
+      for (const step of ["start", "end"]) channel(`pulsewire:send:${step}`).publish(send);
+    }
     faked.mockRestore();
     instrumentation.disable();
     onTestFinished(() => instrumentation.enable());
@@ -113,6 +117,8 @@ it.each(["forceFlush", "shutdown"] as const)(
     const all = exported.mock.lastCall?.[0].scopeMetrics.flatMap(({ metrics }) => metrics);
     const active = all?.find(({ descriptor }) => descriptor.name === "pulsewire.handler.active");
     expect(active?.dataPoints).toMatchObject([{ value: 1 }]);
+    const sent = all?.find(({ descriptor }) => descriptor.name === "messaging.client.sent.messages");
+    expect(sent?.dataPoints).toMatchObject([{ value: 2 }]);
   },
 );
 
