@@ -243,7 +243,7 @@ it.each([
   const distinct = [...new Set(errors as SendManyError[])];
   const refused = distinct.filter(({ results }) => results.every(({ status }) => status === "rejected"));
   expect(errors.length).toBeGreaterThan(SENDS / 2);
-  expect(refused.map(({ results }) => results.length).sort()).toEqual([1, 2]);
+  expect(refused.map(({ results }) => results.length).sort((a, b) => a - b)).toEqual([1, 2]);
 });
 
 type SendBytes = (size: number) => Promise<unknown>;
