@@ -16,9 +16,11 @@ export async function packBatch(job: Job): Promise<Batch> {
   const schema = schemaOf(job.format, Schema);
   await schema.load?.();
   const most = job.kind === "await" ? job.openSends : Math.min(1000, Math.ceil(job.openSends / 8));
+  // Keys rarely repeat, so a batch of one key has one message.
+  const sharesEntries = job.batched && !job.keyBasedBatching;
   const batch = new BatchWriter();
   let count = 0;
-  for (const sample of readSamples(job.samplesFile).slice(0, job.batched ? most : 1)) {
+  for (const sample of readSamples(job.samplesFile).slice(0, sharesEntries ? most : 1)) {
     if (batch.bytes().length >= 131_072) break;
     const properties = Object.entries(sample.properties ?? {}).map(([key, value]) => ({ key, value }));
     const metadata = { sequenceId: count++, partitionKey: sample.key, properties };

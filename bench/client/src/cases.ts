@@ -80,6 +80,7 @@ export const ORDERED_CASES: readonly Case[] = [
   { ...partitioned, ...inKeyOrder, name: "produce-keys" },
   { ...partitioned, ...inKeyOrder, name: "produce-keys-validated", definition: "keyed" },
   { ...partitioned, ...inKeyOrder, ...small, name: "produce-keys-100-bytes" },
+  { ...produce, ...inKeyOrder, name: "produce-keys-no-partitions" },
   { ...entries, name: "consume-keys" },
   { ...entries, ...small, name: "consume-keys-100-bytes" },
   { ...orderedWork, name: "worker-keys" },

@@ -1,13 +1,14 @@
-// Compares the CPU time of PulsarInstrumentation with that of a span, a histogram and a counter written by hand.
+// Compares the CPU time of PulsarInstrumentation with that of spans and metrics written by hand.
 import { parseArgs } from "node:util";
-import { type Attributes, context, metrics, propagation, ROOT_CONTEXT, trace } from "@opentelemetry/api";
+import { metrics } from "@opentelemetry/api";
 import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics";
 import { BatchSpanProcessor, NodeTracerProvider, SamplingDecision } from "@opentelemetry/sdk-trace-node";
 import { PulsarAdmin } from "@pulsewire/admin";
-import { type Message, type Producer, PulsarClient } from "@pulsewire/client";
+import { PulsarClient } from "@pulsewire/client";
 import { PulsarInstrumentation } from "@pulsewire/client/opentelemetry";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { startBroker } from "./broker.ts";
+import { type ByHand, recordMinimum, recordSameData } from "./opentelemetry-by-hand.ts";
 import { median, publishResults, ratiosOf, withSpread } from "./results.ts";
 import { deleteTopic } from "./rounds.ts";
 
@@ -18,7 +19,8 @@ const MESSAGES = 10_000;
 const OPEN_SENDS = 1000;
 const ROUNDS = 7;
 const WARM_UP_ROUNDS = 1;
-const SIDES = ["off", "byHand", "instrumented"] as const;
+const SIDES = ["off", "minimum", "sameData", "instrumented"] as const;
+type Side = (typeof SIDES)[number];
 const value = Buffer.alloc(100, "x");
 const stored = `bench-opentelemetry-${Date.now()}`;
 
@@ -36,39 +38,6 @@ const spans = new BatchSpanProcessor(
 new NodeTracerProvider({ sampler: { shouldSample: () => ({ decision }) }, spanProcessors: [spans] }).register();
 metrics.setGlobalMeterProvider(new MeterProvider({ readers: [new DiscardingReader()] }));
 const instrumentation = new PulsarInstrumentation({ enabled: false });
-
-const tracer = trace.getTracer("by-hand");
-const duration = metrics.getMeter("by-hand").createHistogram("duration");
-const count = metrics.getMeter("by-hand").createCounter("messages");
-const attributesOf = (operation: string): Attributes => ({
-  "messaging.system": "pulsar",
-  "messaging.destination.name": stored,
-  "messaging.operation.name": operation,
-  "messaging.operation.type": operation,
-});
-const [ofSend, ofProcess] = [attributesOf("send"), attributesOf("process")];
-
-async function sendByHand(producer: Producer<Uint8Array>): Promise<void> {
-  const startedMs = performance.now();
-  const span = tracer.startSpan("send", { attributes: ofSend });
-  const properties = {};
-  propagation.inject(trace.setSpan(context.active(), span), properties);
-  const messageId = await producer.send({ value, properties });
-  span.setAttribute("messaging.message.id", messageId.toString()).end();
-  duration.record((performance.now() - startedMs) / 1000, ofSend);
-  count.add(1, ofSend);
-}
-
-function processByHand(message: Message<unknown>, work: () => void): void {
-  const startedMs = performance.now();
-  const parent = propagation.extract(ROOT_CONTEXT, message.properties);
-  tracer.startActiveSpan("process", { attributes: ofProcess }, parent, (span) => {
-    work();
-    span.setAttribute("messaging.message.id", message.messageId.toString()).end();
-  });
-  duration.record((performance.now() - startedMs) / 1000, ofProcess);
-  count.add(1, ofProcess);
-}
 
 async function sendAll(send: () => Promise<unknown>): Promise<void> {
   const caller = async (): Promise<void> => {
@@ -90,49 +59,52 @@ let subscriptions = 0;
 const fromStart = () =>
   ({ topic: stored, subscription: `bench-${subscriptions++}`, subscriptionInitialPosition: "Earliest" }) as const;
 
-async function cpuOfWorker(client: PulsarClient, isByHand: boolean): Promise<number> {
+async function cpuOfWorker(client: PulsarClient, byHand: ByHand | undefined): Promise<number> {
   const handled = new Deferred<void>();
   let remaining = MESSAGES;
   const work = (): void => (--remaining === 0 ? handled.resolve() : undefined);
   const created = client.createWorker({
     ...fromStart(),
-    handler: isByHand ? (_, { message }) => processByHand(message, work) : work,
+    handler: byHand ? (_, { message }) => byHand.process(message, work) : work,
   });
   const cpu = await cpuOf(() => created.then(() => handled.promise));
   await (await created).close();
   return cpu;
 }
 
-async function measure(client: PulsarClient): Promise<string> {
+async function measure(client: PulsarClient, serviceUrl: string): Promise<string> {
+  const minimum = recordMinimum(stored);
+  const codeOf: Partial<Record<Side, ByHand>> = { minimum, sameData: recordSameData(stored, new URL(serviceUrl)) };
   // This subscription retains the messages for every round.
   await (await client.subscribe(fromStart())).close();
   const filler = await client.createProducer({ topic: stored });
-  await sendAll(() => sendByHand(filler));
+  await sendAll(() => minimum.send(filler, value));
   const producer = await client.createProducer({ topic: `${stored}-sends` });
-  const cases: Record<string, (isByHand: boolean) => Promise<number>> = {
-    send: (isByHand) => cpuOf(() => sendAll(isByHand ? () => sendByHand(producer) : () => producer.send({ value }))),
-    worker: (isByHand) => cpuOfWorker(client, isByHand),
+  const cases: Record<string, (byHand: ByHand | undefined) => Promise<number>> = {
+    send: (byHand) =>
+      cpuOf(() => sendAll(byHand ? () => byHand.send(producer, value) : () => producer.send({ value }))),
+    worker: (byHand) => cpuOfWorker(client, byHand),
   };
   const rows = [
-    "| Case | Spans | Off, CPU µs | By hand, CPU µs | Instrumented, CPU µs | To by hand |",
+    "| Case | Spans | Off, CPU µs | Instrumented, CPU µs | To the minimum by hand | To the same data by hand |",
     "| --- | --- | ---: | ---: | ---: | ---: |",
   ];
   for (const [name, run] of Object.entries(cases)) {
     for (const isSampled of [true, false]) {
       decision = isSampled ? SamplingDecision.RECORD_AND_SAMPLED : SamplingDecision.NOT_RECORD;
-      const cpu: Record<(typeof SIDES)[number], number[]> = { off: [], byHand: [], instrumented: [] };
+      const cpu: Record<Side, number[]> = { off: [], minimum: [], sameData: [], instrumented: [] };
       for (let round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
         // Alternating spreads the cost of collecting the previous side's garbage.
         for (const side of round % 2 === 0 ? SIDES : SIDES.toReversed()) {
           if (side === "instrumented") instrumentation.enable();
-          const used = await run(side === "byHand");
+          const used = await run(codeOf[side]);
           instrumentation.disable();
           if (round >= 0) cpu[side].push(used);
         }
       }
-      const medians = SIDES.map((side) => median(cpu[side]).toFixed(1));
-      const ratio = withSpread(ratiosOf(cpu.instrumented, cpu.byHand), 2);
-      rows.push(`| ${[name, isSampled ? "all sampled" : "none sampled", ...medians, ratio].join(" | ")} |`);
+      const medians = [cpu.off, cpu.instrumented].map((times) => median(times).toFixed(1));
+      const ratios = [cpu.minimum, cpu.sameData].map((times) => withSpread(ratiosOf(cpu.instrumented, times), 2));
+      rows.push(`| ${[name, isSampled ? "all sampled" : "none sampled", ...medians, ...ratios].join(" | ")} |`);
     }
   }
   return rows.join("\n");
@@ -141,8 +113,9 @@ async function measure(client: PulsarClient): Promise<string> {
 const broker = flags["service-url"] === undefined ? await startBroker() : undefined;
 try {
   await using admin = new PulsarAdmin({ serviceUrl: broker?.adminUrl ?? flags["admin-url"] ?? "" });
-  const client = new PulsarClient({ serviceUrl: broker?.serviceUrl ?? flags["service-url"] ?? "" });
-  const table = await measure(client).finally(() => client.close());
+  const serviceUrl = broker?.serviceUrl ?? flags["service-url"] ?? "";
+  const client = new PulsarClient({ serviceUrl });
+  const table = await measure(client, serviceUrl).finally(() => client.close());
   // Each worker has left a retry topic.
   const topics = (await admin.topics.getList("public/default")).filter((topic) => topic.includes(stored));
   await Promise.all(topics.map((topic) => deleteTopic(admin, topic, { partitions: 0 })));
