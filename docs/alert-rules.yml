@@ -1,4 +1,4 @@
-# Prometheus alert rules for workers and NestJS handlers. See incident.md when one fires.
+# Prometheus alert rules for workers and NestJS handlers. See monitoring.md#handling-an-incident when one fires.
 groups:
   - name: pulsewire
     rules:

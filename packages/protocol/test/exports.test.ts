@@ -4,7 +4,7 @@ import * as protocol from "../src/index.ts";
 import * as websocket from "../src/websocket/index.ts";
 
 it("exports exactly the values that the reference lists", () => {
-  const page = readFileSync(new URL("../../../docs/reference/protocol.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../README.md", import.meta.url), "utf8");
   const listed = page.match(/(?<=^\|.*`)\w+(?=`)/gmu);
   expect(Object.keys({ ...protocol, ...websocket }).toSorted()).toEqual(listed?.toSorted());
 });

@@ -28,7 +28,7 @@ async function expectTasks(pages: Page[], titles: string[]): Promise<void> {
 it.skipIf(skipped !== "")(`works as printed in Chromium and Firefox${skipped}`, { timeout: 600_000 }, async () => {
   await using registry = await watchRegistry();
   // StrictMode runs each effect twice only in development.
-  const guide = await Guide.open("docs/live-data.md", root, { ...registry.settings, NODE_ENV: "development" });
+  const guide = await Guide.open("docs/live-pages.md", root, { ...registry.settings, NODE_ENV: "development" });
   const [setup = "", adding = "", deleting = ""] = guide.text.split(/^(?=## 5\. Try it|Delete one)/mu);
   await guide.follow(setup);
   expect(guide.files).toEqual(["topics.ts", "server.ts", "main.jsx", "index.html"]);

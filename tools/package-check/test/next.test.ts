@@ -12,7 +12,7 @@ import { runOrThrow } from "../src/run-program.ts";
 const route = "export const POST = async (request) => new Response(await check(await request.json()));";
 const settings = { NEXT_TELEMETRY_DISABLED: "1" };
 const [documentedRoute = ""] =
-  /\/\/ app\/orders\/route\.js[^`]+/u.exec(readFileSync(join(repository, "docs", "runtimes.md"), "utf8")) ?? [];
+  /\/\/ app\/orders\/route\.js[^`]+/u.exec(readFileSync(join(repository, "docs", "install.md"), "utf8")) ?? [];
 let folder = "";
 const next = (): string => join(folder, "node_modules", "next", "dist", "bin", "next");
 

@@ -4,11 +4,11 @@ import type { ReadmeProgram } from "./extract-programs.ts";
 
 type Program = ReadmeProgram & { readonly document: string; readonly name: string };
 
-const document = "docs/reference/nestjs-http.md";
+const document = "docs/reference/nestjs.md";
 
 /** Returns the program of the guide to an HTTP API in NestJS with the fragments of its reference, once for each adapter. */
 export function nestHttpVariants(repository: string, programs: readonly Program[]): readonly Program[] {
-  const guide = programs.find((each) => each.document === "docs/nestjs-http.md");
+  const guide = programs.find((each) => each.document === "docs/nestjs.md");
   const page = readFileSync(join(repository, document), "utf8");
   const fragments = [...page.matchAll(/```ts fragment\n(.*?)```/gsu)].map(([, source = ""]) => source);
   const [addedField = "", mounted = "", idempotent = "", callRoute, fastifyMethod] = fragments;

@@ -1,4 +1,4 @@
-// Follows docs/workers.md and docs/readiness.md. Set no option here that the guides don't show.
+// Follows docs/workers.md and docs/deploys.md. Set no option here that the guides don't show.
 import "./exit-with-parent.ts";
 import { createServer } from "node:http";
 import { PulsarClient } from "@pulsewire/client";

@@ -1,4 +1,4 @@
-// Where the result may differ from what the validators do. See docs/reference/schema-compatibility.md.
+// Where the result may differ from what the validators do. See docs/reference/schemas.md.
 import { Schema } from "@pulsewire/client";
 import type { Change } from "./changes.ts";
 import { accepts, type Reading, reading } from "./oracle.ts";

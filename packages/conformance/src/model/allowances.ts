@@ -12,8 +12,8 @@ interface Definition {
 const allowance = (kind: Kind, doc: `${string}.md#${string}`): Definition => ({ kind, doc, isPulsarOnly: false });
 const onPulsar: typeof allowance = (kind, doc) => ({ kind, doc, isPulsarOnly: true });
 
-const DUPLICATES = "delivery-guarantees.md#duplicates";
-const PULSAR_DUPLICATES = "reference/pulsar-known-issues.md#duplicates-and-order";
+const DUPLICATES = "delivery.md#duplicates";
+const PULSAR_DUPLICATES = "reference/brokers.md#duplicates-and-order";
 const RESTART_REPEATS = "reference/workers.md#repeats-during-a-restart";
 const REPEATS = "reference/delivery.md#repeats";
 const ORDER = "reference/delivery.md#order";
@@ -24,8 +24,8 @@ const ACK_TIMEOUTS = "reference/workers.md#ack-timeouts";
 const TIMEOUTS = "reference/delivery.md#timeouts-and-errors";
 const BATCHES = "reference/delivery.md#partly-acknowledged-batches";
 const CHUNKS = "reference/delivery.md#chunked-messages";
-const BREAKER = "reference/circuit-breaker.md#attempts";
-const CRASHES = "reference/crashes.md#which-crashes-count";
+const BREAKER = "reference/workers.md#attempts";
+const CRASHES = "reference/workers.md#which-crashes-count";
 
 /** Every exception that the models make to a guarantee. To add one, document the limit and write an example. */
 export const ALLOWANCES = {
@@ -34,10 +34,10 @@ export const ALLOWANCES = {
   redeliveryRequested: allowance("repeat", DUPLICATES),
   resentAfterFault: allowance("repeat", DUPLICATES),
   batchReturnsWhole: allowance("repeat", BATCHES),
-  brokerRestart: allowance("repeat", "reference/embedded-broker.md#guarantees"),
+  brokerRestart: allowance("repeat", "reference/brokers.md#guarantees"),
   batchSharesRedeliveryCount: allowance("attempts", REPEATS),
   abandonedChunksStay: allowance("other", CHUNKS),
-  redeliveryOvertaken: allowance("order", "delivery-guarantees.md#ordering"),
+  redeliveryOvertaken: allowance("order", "delivery.md#ordering"),
   unreadableOvertaken: allowance("order", "reference/delivery.md#unreadable-entries"),
   chunksOvertaken: allowance("order", CHUNKS),
   keyBasedBatching: allowance("order", ORDER),
@@ -46,7 +46,7 @@ export const ALLOWANCES = {
   mixedKeysInBatch: allowance("order", "workers.md#order"),
   errorAfterFault: allowance("error", TIMEOUTS),
   acknowledgementRejected: allowance("error", REPEATS),
-  commitOutcomeUnknown: allowance("error", "transactions.md#when-a-transaction-fails"),
+  commitOutcomeUnknown: allowance("error", "delivery.md#when-a-transaction-fails"),
   timeoutPerStage: allowance("wait", TIMEOUTS),
   listWaitsForRoom: allowance("wait", TIMEOUTS),
 
@@ -62,7 +62,7 @@ export const ALLOWANCES = {
   availableButDelayed: allowance("other", READERS),
 
   // Workers: repeats.
-  lostByInstance: allowance("repeat", "delivery-guarantees.md#worker-guarantees"),
+  lostByInstance: allowance("repeat", "delivery.md#worker-guarantees"),
   partitionTaken: allowance("repeat", RESTART_REPEATS),
   ackTimeoutExpired: allowance("repeat", DUPLICATES),
   deadLetterRefused: allowance("repeat", RETRIES),
@@ -90,13 +90,13 @@ export const ALLOWANCES = {
   // Workers: order, waits and protections.
   suspectOvertaken: allowance("order", "workers.md#order"),
   timedOutHandlerOverlaps: allowance("order", "workers.md#options"),
-  writeBeforeLossIsNoticed: allowance("order", "delivery-guarantees.md#worker-guarantees"),
+  writeBeforeLossIsNoticed: allowance("order", "delivery.md#worker-guarantees"),
   inlineRetryKeepsSlot: allowance("wait", "reference/workers.md#failures-that-hold-up-other-messages"),
   keySharedRunsKeyAlone: allowance("wait", "reference/workers.md#limits"),
   keyMovedBetweenChunks: allowance("wait", CHUNKS),
   keyGroupMoves: allowance("wait", "reference/topics.md#slow-and-failing-keys"),
   lastAttemptWaitsForCalls: allowance("wait", BREAKER),
-  suspectRunsAlone: allowance("wait", "reference/crashes.md#finding-the-message"),
+  suspectRunsAlone: allowance("wait", "reference/workers.md#finding-the-message"),
   probeHasNoAckTimeout: allowance("wait", BREAKER),
   earlierCallReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
   refusalReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
@@ -109,13 +109,13 @@ export const ALLOWANCES = {
   pulsarRepeatsBatch: onPulsar("repeat", PULSAR_DUPLICATES),
   pulsarLosesAcknowledgements: onPulsar("repeat", PULSAR_DUPLICATES),
   pulsarDispatchesKeyTwice: onPulsar("repeat", PULSAR_DUPLICATES),
-  pulsarAppliesCommitLate: onPulsar("repeat", "reference/pulsar-known-issues.md#scalable-topics-in-501"),
+  pulsarAppliesCommitLate: onPulsar("repeat", "reference/brokers.md#scalable-topics-in-501"),
   pulsarRewindsAfterMigration: onPulsar("repeat", REPEATS),
   pulsarReordersKey: onPulsar("order", PULSAR_DUPLICATES),
   pulsarDeliversEarly: onPulsar("other", ORDER),
-  pulsarStalls: onPulsar("wait", "reference/pulsar-known-issues.md#stalled-subscriptions"),
-  pulsarKeepsTransactionOpen: onPulsar("wait", "reference/pulsar-known-issues.md#transactions"),
-  pulsarCountsAbortedMessages: onPulsar("other", "reference/pulsar-known-issues.md#transactions"),
+  pulsarStalls: onPulsar("wait", "reference/brokers.md#stalled-subscriptions"),
+  pulsarKeepsTransactionOpen: onPulsar("wait", "reference/brokers.md#transactions"),
+  pulsarCountsAbortedMessages: onPulsar("other", "reference/brokers.md#transactions"),
 };
 
 export type Allowance = keyof typeof ALLOWANCES;

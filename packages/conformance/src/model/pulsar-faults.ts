@@ -1,6 +1,6 @@
 import { isScalable, isShared, type Program, retryModeOf, type Step, withoutTransactions } from "./program.ts";
 
-/** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/reference/pulsar-known-issues.md. */
+/** Replaces the combinations that Apache Pulsar 4.0.7 itself gets wrong. See docs/reference/brokers.md. */
 export function avoidPulsarFaults(program: Program): Program {
   if (program.broker !== "apache-pulsar") return program;
   let { steps } = program;

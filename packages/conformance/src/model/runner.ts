@@ -191,7 +191,7 @@ class Runner implements Context {
     return true;
   }
 
-  /** Recovers, once per program, from a stall inside Apache Pulsar 4.0.7. See docs/reference/pulsar-known-issues.md. */
+  /** Recovers, once per program, from a stall inside Apache Pulsar 4.0.7. See docs/reference/brokers.md. */
   async #unloadStalledTopic(): Promise<boolean> {
     if (this.program.broker !== "apache-pulsar" || this.#hasStalled) return false;
     for (const [index, topic] of this.#topics.entries()) {

@@ -11,8 +11,8 @@ export interface Limit {
   readonly doc: `${string}.md#${string}`;
 }
 
-const UNNOTICED = "reference/receiving.md#changes-that-go-unnoticed";
-const DURABLE = "reference/receiving.md#durable-subscriptions";
+const UNNOTICED = "reference/delivery.md#changes-that-go-unnoticed";
+const DURABLE = "reference/delivery.md#durable-subscriptions";
 
 /** The cells that cannot hold. If a cell fails, suspect the product first. */
 export const LIMITS: readonly Limit[] = [
@@ -43,6 +43,6 @@ export const LIMITS: readonly Limit[] = [
     // A broker deletes an empty ledger when it loads the topic again.
     applies: ({ hasEmptyTopic = false }, { name }) => hasEmptyTopic && /unload|unavailable|with data/.test(name),
     checks: ["reports no expiry"],
-    doc: "reference/gaps.md#false-alarms",
+    doc: "reference/event-streams.md#false-alarms",
   },
 ];

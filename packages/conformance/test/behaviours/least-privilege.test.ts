@@ -20,7 +20,7 @@ const locked = {
   },
 } as const;
 
-// The rows are those of docs/reference/permissions.md.
+// The rows are those of docs/reference/cluster.md.
 onOwnBroker("a broker with authorization and without auto-creation", locked, (behaviour, brokerName) => {
   describe.concurrent("least privilege", () => {
     clientRows(behaviour, brokerName);

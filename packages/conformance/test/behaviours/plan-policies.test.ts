@@ -1,5 +1,5 @@
 // @module-tag each-pulsar
-// Compares a plan's verdict with what the broker then does, for the policies in docs/reference/permissions.md.
+// Compares a plan's verdict with what the broker then does, for the policies in docs/reference/cluster.md.
 import { Schema } from "@pulsewire/client";
 import { SCHEMA_COMPATIBILITY_STRATEGIES } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";

@@ -112,7 +112,7 @@ describe.concurrent.each(RELEASES)("a client of a simulated Pulsar $version", (r
   });
 
   it("is listed in the docs", () => {
-    const docs = readFileSync(new URL("../../../../docs/reference/broker-versions.md", import.meta.url), "utf8");
+    const docs = readFileSync(new URL("../../../../docs/reference/brokers.md", import.meta.url), "utf8");
     expect(docs).toContain(`| ${release.version} | ${release.protocolVersion} |`);
   });
 });

@@ -38,7 +38,7 @@ async function start(test: TestContext, program: FoundProgram) {
 }
 
 it("has a guide of under 900 words, and its program for each adapter", () => {
-  expect(readFileSync(join(repository, "docs/nestjs-http.md"), "utf8").split(/\s+/u).length).toBeLessThan(900);
+  expect(readFileSync(join(repository, "docs/nestjs.md"), "utf8").split(/\s+/u).length).toBeLessThan(900);
   expect(programs.map(({ source }) => source.includes("new FastifyAdapter()"))).toEqual([false, false, true]);
 });
 

@@ -8,7 +8,7 @@ import { covers, entryOf } from "../wire.ts";
 import { type Deployment, HANDLER_TIMEOUT_MS, retryDelayMs, type UpdateSpec } from "./program.ts";
 import { schemaOf, toValue } from "./values.ts";
 
-/** The seven promises of docs/delivery-guarantees.md, and two of docs/protections.md. */
+/** The seven promises of docs/delivery.md, and two of docs/workers.md. */
 export type WorkerPromise =
   /** No update overtakes another, or continues after its instance has lost the key. */
   | "order"

@@ -32,7 +32,7 @@ onEachBroker(
   (behaviour) => {
     for (const [page, expected] of [
       ["packages/cli/README.md", '"value":"hello"'],
-      ["docs/cli.md", '"replayed":1'],
+      ["docs/cli-and-admin.md", '"replayed":1'],
     ] as const) {
       behaviour(
         `has working commands in ${page}`,
@@ -46,7 +46,7 @@ onEachBroker(
     }
 
     behaviour(
-      "has working commands in docs/incident.md",
+      "has working commands in docs/monitoring.md",
       async (context) => {
         const { admin } = context;
         const namespace = `public/incident-${randomBytes(6).toString("hex")}`;
@@ -64,7 +64,7 @@ onEachBroker(
             .createProducer({ topic: `${namespace}/${name}`, schema: Schema.string });
           for (const value of ["a", "b", "c"]) ids.push(String(await producer.send({ value, properties })));
         }
-        const stdout = await runPage(context, "docs/incident.md", (commands) =>
+        const stdout = await runPage(context, "docs/monitoring.md", (commands) =>
           commands
             .replace("12:345:2", String(ids[0]))
             .replace("public/default", namespace)

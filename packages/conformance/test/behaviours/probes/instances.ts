@@ -1,4 +1,4 @@
-// One service for each column of the probe table in docs/readiness.md. Each consumes one topic and publishes to another.
+// One service for each column of the probe table in docs/deploys.md. Each consumes one topic and publishes to another.
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { Controller, Module } from "@nestjs/common";

@@ -10,7 +10,7 @@ import { INSTANCES, type Instance } from "./instances.ts";
 import { SITUATIONS } from "./situations.ts";
 import { createStage } from "./stage.ts";
 
-const page = readFileSync(new URL("../../../../../docs/readiness.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../../../docs/deploys.md", import.meta.url), "utf8");
 const [headings = [], , ...rows] = (/^\| Situation \|.*?\|(?=\n\n)/msu.exec(page)?.[0] ?? "")
   .replace(/\*\*|\[|\]\(.*?\)/gu, "")
   .split("\n")

@@ -1,4 +1,4 @@
-// How to bring about each row of the probe table in docs/readiness.md.
+// How to bring about each row of the probe table in docs/deploys.md.
 
 import { once } from "node:events";
 import { DeadLetterError, Schema } from "@pulsewire/client";
