@@ -2,8 +2,8 @@ import { isUtf8 } from "node:buffer";
 import type { Message, Schema } from "@pulsewire/client";
 import { fieldErrorsOf, isJsonSchema, shownPayload } from "@pulsewire/client/internal";
 import type { RouteLog } from "../http/route-log.ts";
-import { definedData } from "../sse/event-data.ts";
-import { Gap } from "../sse/gaps.ts";
+import { definedData } from "../sse/events/event-data.ts";
+import { Gap } from "../sse/positions/gaps.ts";
 
 /** A pulled message's payload, as its topic definition reads it. */
 export type PulledValue =

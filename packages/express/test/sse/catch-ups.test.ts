@@ -1,13 +1,13 @@
 import { setImmediate } from "node:timers/promises";
 import { type Message, MessageId } from "@pulsewire/client";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { CatchUps, NOT_REACHED } from "../../src/sse/catch-ups.ts";
-import { DroppedChannels } from "../../src/sse/dropped-channels.ts";
-import type { StreamStart } from "../../src/sse/open-reader.ts";
-import { PartitionKeys } from "../../src/sse/partition-keys.ts";
-import { Positions } from "../../src/sse/positions.ts";
-import { SharedStream } from "../../src/sse/shared-stream.ts";
-import type { FeedItem, ReaderFeed } from "../../src/sse/stream-feed.ts";
+import { PartitionKeys } from "../../src/sse/positions/partition-keys.ts";
+import { Positions } from "../../src/sse/positions/positions.ts";
+import type { StreamStart } from "../../src/sse/reading/open-reader.ts";
+import type { FeedItem, ReaderFeed } from "../../src/sse/reading/stream-feed.ts";
+import { CatchUps, NOT_REACHED } from "../../src/sse/shared/catch-ups.ts";
+import { DroppedChannels } from "../../src/sse/shared/dropped-channels.ts";
+import { SharedStream } from "../../src/sse/shared/shared-stream.ts";
 
 const topic = "persistent://public/default/t";
 const keys = new PartitionKeys([topic]);

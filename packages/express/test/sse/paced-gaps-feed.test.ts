@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { NO_CHANNEL } from "../../src/sse/channels.ts";
-import { Gap } from "../../src/sse/gaps.ts";
-import { PacedGapsFeed } from "../../src/sse/paced-gaps-feed.ts";
-import type { FeedItem } from "../../src/sse/stream-feed.ts";
+import { NO_CHANNEL } from "../../src/sse/events/channels.ts";
+import { Gap } from "../../src/sse/positions/gaps.ts";
+import type { FeedItem } from "../../src/sse/reading/stream-feed.ts";
+import { PacedGapsFeed } from "../../src/sse/reloads/paced-gaps-feed.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,10 +1,10 @@
 import { setImmediate } from "node:timers/promises";
 import { type Message, MessageId } from "@pulsewire/client";
 import { expect, it } from "vitest";
-import { LocatedGap } from "../../src/sse/gaps.ts";
-import { PartitionKeys } from "../../src/sse/partition-keys.ts";
-import { Positions } from "../../src/sse/positions.ts";
-import { SharedStream } from "../../src/sse/shared-stream.ts";
+import { LocatedGap } from "../../src/sse/positions/gaps.ts";
+import { PartitionKeys } from "../../src/sse/positions/partition-keys.ts";
+import { Positions } from "../../src/sse/positions/positions.ts";
+import { SharedStream } from "../../src/sse/shared/shared-stream.ts";
 
 const topic = "persistent://public/default/t";
 const keys = new PartitionKeys([topic]);

@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { FELL_BEHIND } from "../../src/sse/feed-cursor.ts";
-import { Gap } from "../../src/sse/gaps.ts";
-import { SnapshotFeed } from "../../src/sse/snapshot-feed.ts";
-import { type Page, Snapshot, type Snapshots } from "../../src/sse/snapshots.ts";
-import type { StreamFeed } from "../../src/sse/stream-feed.ts";
-import { SwitchingFeed } from "../../src/sse/switching-feed.ts";
+import { Gap } from "../../src/sse/positions/gaps.ts";
+import type { StreamFeed } from "../../src/sse/reading/stream-feed.ts";
+import { SnapshotFeed } from "../../src/sse/reloads/snapshot-feed.ts";
+import { type Page, Snapshot, type Snapshots } from "../../src/sse/reloads/snapshots.ts";
+import { FELL_BEHIND } from "../../src/sse/shared/feed-cursor.ts";
+import { SwitchingFeed } from "../../src/sse/shared/switching-feed.ts";
 
 const snapshot = new Snapshot(Buffer.from("[]"), 0);
 

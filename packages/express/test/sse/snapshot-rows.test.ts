@@ -3,7 +3,7 @@ import { partsOf } from "@pulsewire/protocol/internal";
 import { defineTopic } from "@pulsewire/protocol/topics";
 import { expect, it, vi } from "vitest";
 import { z } from "zod";
-import { nameOfRow, textOfRow } from "../../src/sse/snapshot-rows.ts";
+import { nameOfRow, textOfRow } from "../../src/sse/reloads/snapshot-rows.ts";
 
 const EPOCH = '"1970-01-01T00:00:00.000Z"';
 const note = z.string().optional();

@@ -1,18 +1,18 @@
 import { setImmediate } from "node:timers/promises";
 import type { Response } from "express";
-import { isPersistent } from "../broker/topic-name.ts";
-import { hasNoChannel } from "./channels.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import { hasNoChannel } from "../events/channels.ts";
+import { formatComment, formatGap, formatPosition, formatReset, formatSnapshot } from "../events/event-text.ts";
+import { type MessageEventParts, MessageEvents } from "../events/message-events.ts";
+import { Gap } from "../positions/gaps.ts";
+import { Positions } from "../positions/positions.ts";
+import type { StreamStart } from "../reading/open-reader.ts";
+import { type FeedItem, HISTORY_CHANGED, type StreamFeed } from "../reading/stream-feed.ts";
+import { PacedGapsFeed } from "../reloads/paced-gaps-feed.ts";
+import { SnapshotFeed } from "../reloads/snapshot-feed.ts";
+import { Snapshot } from "../reloads/snapshots.ts";
 import { EventResponse } from "./event-response.ts";
-import { formatComment, formatGap, formatPosition, formatReset, formatSnapshot } from "./event-text.ts";
 import { followerOf } from "./followers.ts";
-import { Gap } from "./gaps.ts";
-import { type MessageEventParts, MessageEvents } from "./message-events.ts";
-import type { StreamStart } from "./open-reader.ts";
-import { PacedGapsFeed } from "./paced-gaps-feed.ts";
-import { Positions } from "./positions.ts";
-import { SnapshotFeed } from "./snapshot-feed.ts";
-import { Snapshot } from "./snapshots.ts";
-import { type FeedItem, HISTORY_CHANGED, type StreamFeed } from "./stream-feed.ts";
 
 /** Abort reason for a normal end: a disconnect, the maximum age or a shutdown. */
 export const ENDING: unique symbol = Symbol("ending");

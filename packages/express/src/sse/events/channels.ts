@@ -1,13 +1,13 @@
 import type { Message } from "@pulsewire/client";
 import { type DefinitionParts, isPromise, isText, warnOnce } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
-import { type Callbacks, wrongResult } from "../http/callbacks.ts";
-import { HttpProblem } from "../http/http-problem.ts";
+import { type Callbacks, wrongResult } from "../../http/callbacks.ts";
+import { HttpProblem } from "../../http/http-problem.ts";
+import { Gap } from "../positions/gaps.ts";
+import type { FeedItem } from "../reading/stream-feed.ts";
+import type { SseChannels } from "../sse-options.ts";
 import { hasNullValue, isRejected, MAX_EVENT_BYTES, sizeOf } from "./event-data.ts";
-import { Gap } from "./gaps.ts";
 import { ParsedValues } from "./parsed-values.ts";
-import type { SseChannels } from "./sse-options.ts";
-import type { FeedItem } from "./stream-feed.ts";
 import { unvalidated } from "./unvalidated-message.ts";
 
 /** Undefined stands for all: an item for every page, or a page on a route without channels. */

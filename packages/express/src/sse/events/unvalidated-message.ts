@@ -7,8 +7,8 @@ import {
   parseJson,
   restoreScalars,
 } from "@pulsewire/protocol/internal";
+import { Gap } from "../positions/gaps.ts";
 import { payloadData } from "./event-data.ts";
-import { Gap } from "./gaps.ts";
 
 /** Returns a view of a message whose `value` is the stored JSON. Reading `value` throws if there is none. */
 export function unvalidated(message: Message<unknown>, definition: DefinitionParts): Message<unknown> {

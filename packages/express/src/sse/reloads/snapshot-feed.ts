@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import { isPersistent } from "../broker/topic-name.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import type { StreamStart } from "../reading/open-reader.ts";
+import type { FeedItem, StreamFeed } from "../reading/stream-feed.ts";
+import type { SwitchingFeed } from "../shared/switching-feed.ts";
 import { GrowingPause } from "./growing-pause.ts";
-import type { StreamStart } from "./open-reader.ts";
 import type { Page, Snapshot, Snapshots } from "./snapshots.ts";
-import type { FeedItem, StreamFeed } from "./stream-feed.ts";
-import type { SwitchingFeed } from "./switching-feed.ts";
 
 /** The feed of a page that gets snapshots. It has no position while one is due, so the page cannot resume without it. */
 export class SnapshotFeed implements StreamFeed<FeedItem | Snapshot> {

@@ -1,7 +1,7 @@
 import type { Logger } from "@pulsewire/client";
 import { HeapGuard, type MemoryAccount } from "@pulsewire/client/internal";
 import { warnOnce } from "@pulsewire/protocol/internal";
-import { tooMany } from "../http/problem-of.ts";
+import { tooMany } from "../../http/problem-of.ts";
 
 /** The heap that an idle stream takes for each partition. */
 const PARTITION_BYTES = 20 * 1024;

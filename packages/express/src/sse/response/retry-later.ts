@@ -1,6 +1,6 @@
 import type { Request, Response } from "express";
-import type { HttpProblem } from "../http/http-problem.ts";
-import { formatComment } from "./event-text.ts";
+import type { HttpProblem } from "../../http/http-problem.ts";
+import { formatComment } from "../events/event-text.ts";
 import { followerOf } from "./followers.ts";
 
 /** The broker has refused the server's own access, which an operator can restore. */

@@ -1,12 +1,12 @@
 import { type FeedEntry, SharedFeed, type SharedHistory } from "@pulsewire/client/internal";
 import { HEAP_BYTES } from "@pulsewire/protocol/internal";
-import type { Channels } from "./channels.ts";
+import type { Channels } from "../events/channels.ts";
+import { type HeldBytes, holdBytes } from "../events/held-bytes.ts";
+import { Gap } from "../positions/gaps.ts";
+import type { Positions } from "../positions/positions.ts";
+import type { FeedItem, ReaderFeed, StreamFeed } from "../reading/stream-feed.ts";
 import { DroppedChannels } from "./dropped-channels.ts";
 import { type CursorHistory, type FeedClient, FeedCursor } from "./feed-cursor.ts";
-import { Gap } from "./gaps.ts";
-import { type HeldBytes, holdBytes } from "./held-bytes.ts";
-import type { Positions } from "./positions.ts";
-import type { FeedItem, ReaderFeed, StreamFeed } from "./stream-feed.ts";
 
 interface Entry extends FeedEntry {
   readonly id: string;

@@ -19,7 +19,7 @@ import {
   isOwnException,
   lacksFields,
 } from "@pulsewire/protocol/internal";
-import { wrongResult } from "../http/callbacks.ts";
+import { wrongResult } from "../../http/callbacks.ts";
 
 const ID_COLUMNS = ["id", "_id", "uuid", "key"];
 const MAX_ID_LENGTH = 100;

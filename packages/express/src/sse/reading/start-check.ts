@@ -1,8 +1,8 @@
 import type { MessageId, Reader } from "@pulsewire/client";
 import { type GapWatch, hasCursors, type LostPosition } from "@pulsewire/client/internal";
 import { isScalable } from "@pulsewire/protocol/internal";
-import { isPersistent } from "../broker/topic-name.ts";
-import type { Positions } from "./positions.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import type { Positions } from "../positions/positions.ts";
 
 export interface StartCheck {
   /** Undefined if the reader has no cursors, as on a scalable topic. */

@@ -1,11 +1,11 @@
-import { isPersistent } from "../broker/topic-name.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import type { PartitionKeys } from "../positions/partition-keys.ts";
+import { Positions } from "../positions/positions.ts";
+import type { StreamStart } from "../reading/open-reader.ts";
+import type { ReaderFeed } from "../reading/stream-feed.ts";
 import { CatchUps } from "./catch-ups.ts";
 import type { FeedClient, FeedCursor } from "./feed-cursor.ts";
-import type { StreamStart } from "./open-reader.ts";
-import type { PartitionKeys } from "./partition-keys.ts";
-import { Positions } from "./positions.ts";
 import { SharedStream, type SharedStreamOptions } from "./shared-stream.ts";
-import type { ReaderFeed } from "./stream-feed.ts";
 
 export interface SharedTopicParts extends SharedStreamOptions {
   readonly topics: readonly string[];

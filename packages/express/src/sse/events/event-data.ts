@@ -1,8 +1,8 @@
 import type { Message, Schema } from "@pulsewire/client";
 import { isJsonSchema, ReceivedMessage, recentPayload, shownPayload, shownValue } from "@pulsewire/client/internal";
 import { formatValue, maxDecodedBytes, toJsonText } from "@pulsewire/protocol/internal";
-import { wrongResult } from "../http/callbacks.ts";
-import { Gap } from "./gaps.ts";
+import { wrongResult } from "../../http/callbacks.ts";
+import { Gap } from "../positions/gaps.ts";
 
 /** A message, the result of `map` and its encoding must fit the memory limit together. */
 export const MAX_EVENT_BYTES: number = Math.floor(maxDecodedBytes() / 3);

@@ -1,7 +1,7 @@
 import { type Checkpoint, type Message, MessageId } from "@pulsewire/client";
 import { entryAfter, isBeyond, wouldJump } from "@pulsewire/client/internal";
-import { isPersistent } from "../broker/topic-name.ts";
-import { HttpProblem } from "../http/http-problem.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import { HttpProblem } from "../../http/http-problem.ts";
 import type { PartitionKeys } from "./partition-keys.ts";
 import {
   EARLIEST,

@@ -1,5 +1,5 @@
 import { StringDecoder } from "node:string_decoder";
-import type { Gap } from "./gaps.ts";
+import type { Gap } from "../positions/gaps.ts";
 
 export interface EventParts {
   readonly id: string;

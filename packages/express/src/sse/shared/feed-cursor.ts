@@ -1,7 +1,7 @@
-import { type Channels, overlap } from "./channels.ts";
-import { Gap, LocatedGap } from "./gaps.ts";
-import type { Positions } from "./positions.ts";
-import type { FeedItem, StreamFeed } from "./stream-feed.ts";
+import { type Channels, overlap } from "../events/channels.ts";
+import { Gap, LocatedGap } from "../positions/gaps.ts";
+import type { Positions } from "../positions/positions.ts";
+import type { FeedItem, StreamFeed } from "../reading/stream-feed.ts";
 
 /** Thrown when a client's next message has been evicted. */
 export const FELL_BEHIND: unique symbol = Symbol("fell behind");

@@ -1,12 +1,12 @@
 import type { SharedLease } from "@pulsewire/client/internal";
-import { isPersistent } from "../broker/topic-name.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import { overlap } from "../events/channels.ts";
+import { Gap } from "../positions/gaps.ts";
+import type { StreamStart } from "../reading/open-reader.ts";
+import { type FeedItem, ReaderFeed, type StreamFeed } from "../reading/stream-feed.ts";
 import { type CatchUp, type CatchUpClient, NOT_REACHED, TOO_FAR_BEHIND } from "./catch-ups.ts";
-import { overlap } from "./channels.ts";
 import { FELL_BEHIND } from "./feed-cursor.ts";
-import { Gap } from "./gaps.ts";
-import type { StreamStart } from "./open-reader.ts";
 import type { SharedTopic } from "./shared-topic.ts";
-import { type FeedItem, ReaderFeed, type StreamFeed } from "./stream-feed.ts";
 
 type Resume = Extract<StreamStart, { kind: "resume" }>;
 

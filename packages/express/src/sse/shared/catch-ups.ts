@@ -1,9 +1,9 @@
 import { untilAborted } from "@pulsewire/protocol/internal";
+import type { Positions } from "../positions/positions.ts";
+import type { StreamStart } from "../reading/open-reader.ts";
+import type { FeedItem, ReaderFeed } from "../reading/stream-feed.ts";
 import type { FeedClient, FeedCursor } from "./feed-cursor.ts";
-import type { StreamStart } from "./open-reader.ts";
-import type { Positions } from "./positions.ts";
 import { SharedStream, type SharedStreamOptions } from "./shared-stream.ts";
-import type { FeedItem, ReaderFeed } from "./stream-feed.ts";
 
 /** Stops a client that a shared reader has not reached, because it started much earlier for another. */
 export const NOT_REACHED: unique symbol = Symbol("not reached");

@@ -1,5 +1,5 @@
 import type { Request, Response } from "express";
-import { whenClosed } from "../http/when-closed.ts";
+import { whenClosed } from "../../http/when-closed.ts";
 
 /** Identifies a request from `followEvents`. */
 interface Follower {

@@ -1,7 +1,7 @@
 import { MemoryBudget } from "@pulsewire/client/internal";
 import type { Response } from "express";
-import { whenClosed } from "../http/when-closed.ts";
-import { formatPosition } from "./event-text.ts";
+import { whenClosed } from "../../http/when-closed.ts";
+import { formatPosition } from "../events/event-text.ts";
 
 export interface EventResponseOptions {
   readonly heartbeatMs: number;

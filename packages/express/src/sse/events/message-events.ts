@@ -3,14 +3,14 @@ import type { Message, Schema } from "@pulsewire/client";
 import { MemoryBudget } from "@pulsewire/client/internal";
 import { untilAborted } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
-import type { Callbacks } from "../http/callbacks.ts";
+import type { Callbacks } from "../../http/callbacks.ts";
+import { Gap } from "../positions/gaps.ts";
+import type { ResolvedSseOptions } from "../sse-options.ts";
 import { hasNoChannel, NO_CHANNEL } from "./channels.ts";
 import { dataToMap, definedData, hasNullValue, isRejected, mappedData, payloadData, recentData } from "./event-data.ts";
 import { formatEvent, formatNull } from "./event-text.ts";
-import { Gap } from "./gaps.ts";
 import { type HeldBytes, holdBytes } from "./held-bytes.ts";
 import { ParsedValues } from "./parsed-values.ts";
-import type { ResolvedSseOptions } from "./sse-options.ts";
 
 /** From this size on, the clients of a shared message wait for room before each maps its own copy. */
 const MIN_RESERVED_BYTES = 16 * 1024;

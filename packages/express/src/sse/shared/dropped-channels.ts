@@ -1,5 +1,5 @@
-import type { Channels } from "./channels.ts";
-import type { Positions } from "./positions.ts";
+import type { Channels } from "../events/channels.ts";
+import type { Positions } from "../positions/positions.ts";
 
 const MAX_BYTES = 4 * 1024 * 1024;
 /** A map entry and the headers of its two strings. */

@@ -1,11 +1,11 @@
 import { Limiter } from "@pulsewire/client/internal";
 import { type DefinitionParts, untilAborted } from "@pulsewire/protocol/internal";
 import type { Request } from "express";
-import { type Callbacks, wrongResult } from "../http/callbacks.ts";
-import { MAX_EVENT_BYTES } from "./event-data.ts";
-import type { FeedClient } from "./feed-cursor.ts";
+import { type Callbacks, wrongResult } from "../../http/callbacks.ts";
+import { MAX_EVENT_BYTES } from "../events/event-data.ts";
+import type { FeedClient } from "../shared/feed-cursor.ts";
+import type { SnapshotOptions } from "../sse-options.ts";
 import { nameOfRow, textOfRow } from "./snapshot-rows.ts";
-import type { SnapshotOptions } from "./sse-options.ts";
 
 const MAX_PRINTED_ROWS = 10;
 const TOO_LARGE = `exceeds the limit of ${MAX_EVENT_BYTES} bytes for an event`;

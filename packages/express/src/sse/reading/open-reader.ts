@@ -9,15 +9,15 @@ import {
   regionOf,
 } from "@pulsewire/client/internal";
 import { anySignal, isScalable } from "@pulsewire/protocol/internal";
-import { isPersistent } from "../broker/topic-name.ts";
-import { HttpProblem } from "../http/http-problem.ts";
-import { tooMany } from "../http/problem-of.ts";
-import type { RouteLog } from "../http/route-log.ts";
-import { MAX_EVENT_BYTES } from "./event-data.ts";
-import { SkippedEntries } from "./gaps.ts";
-import { PartitionKeys } from "./partition-keys.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import { HttpProblem } from "../../http/http-problem.ts";
+import { tooMany } from "../../http/problem-of.ts";
+import type { RouteLog } from "../../http/route-log.ts";
+import { MAX_EVENT_BYTES } from "../events/event-data.ts";
+import { SkippedEntries } from "../positions/gaps.ts";
+import { PartitionKeys } from "../positions/partition-keys.ts";
+import { Positions } from "../positions/positions.ts";
 import { holdPartitions } from "./partition-limit.ts";
-import { Positions } from "./positions.ts";
 import { checkStart, type StartCheck } from "./start-check.ts";
 
 /** The start position requested by a client. */

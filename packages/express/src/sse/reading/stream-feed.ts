@@ -7,11 +7,11 @@ import {
   watchRefusals,
 } from "@pulsewire/client/internal";
 import { anySignal, onAbort, untilAborted } from "@pulsewire/protocol/internal";
-import { isPersistent } from "../broker/topic-name.ts";
-import { HttpProblem } from "../http/http-problem.ts";
-import { Gap, LocatedGap } from "./gaps.ts";
+import { isPersistent } from "../../broker/topic-name.ts";
+import { HttpProblem } from "../../http/http-problem.ts";
+import { Gap, LocatedGap } from "../positions/gaps.ts";
+import type { Positions } from "../positions/positions.ts";
 import type { OpenedReader } from "./open-reader.ts";
-import type { Positions } from "./positions.ts";
 
 export type FeedItem = Message<unknown> | Gap;
 

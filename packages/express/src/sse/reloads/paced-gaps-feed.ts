@@ -1,7 +1,7 @@
-import { NO_CHANNEL } from "./channels.ts";
+import { NO_CHANNEL } from "../events/channels.ts";
+import type { StreamStart } from "../reading/open-reader.ts";
+import type { FeedItem, StreamFeed } from "../reading/stream-feed.ts";
 import { GrowingPause } from "./growing-pause.ts";
-import type { StreamStart } from "./open-reader.ts";
-import type { FeedItem, StreamFeed } from "./stream-feed.ts";
 
 /** Ends the id of a page that is owed a gap. It has the form of a position in an unknown topic. */
 const OWES_GAP = "_0000000001~0.e";
