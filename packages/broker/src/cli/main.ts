@@ -1,4 +1,4 @@
-import { createLineLogger, UsageError, waitForSignal } from "@pulsewire/protocol/internal";
+import { createLineLogger, letClusterWorkerExit, UsageError, waitForSignal } from "@pulsewire/protocol/internal";
 import { BrokerError } from "../errors.ts";
 import { HAS_DATA_ID, ON_SCHEMA_REFUSED } from "../options/hidden-options.ts";
 import { banner } from "./banner.ts";
@@ -21,6 +21,8 @@ export async function main(args: readonly string[], version: string): Promise<nu
     return 0;
   } catch (error) {
     return explain(error);
+  } finally {
+    letClusterWorkerExit();
   }
 }
 

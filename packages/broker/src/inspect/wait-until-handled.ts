@@ -51,18 +51,21 @@ export async function waitUntilHandled(
 ): Promise<void> {
   const members = isFamily ? membersOf(name) : undefined;
   const topic = new TopicView(core, name, members);
-  const skip = delaySkipper();
-  let names = subscription === undefined ? undefined : [subscription];
+  const skip = delaySkipper((progress) => skipDelays ?? !hasShortRetries(progress));
   let unfinished: Progress[] | undefined;
   const poll = (): true | undefined => {
     if (!topic.exists) return undefined;
-    names ??= topic.subscriptions.map((each) => each.name).filter((each) => each !== COMPACTION_SUBSCRIPTION);
+    // Listed at each poll, because readers and the client's own checks have subscriptions that come and go.
+    const names =
+      subscription === undefined
+        ? topic.subscriptions.map((each) => each.name).filter((each) => each !== COMPACTION_SUBSCRIPTION)
+        : [subscription];
     if (names.length === 0)
       throw new BrokerError("NOT_FOUND", `cannot wait for ${topic.name}: it has no subscriptions`);
     // A non-persistent message is counted nowhere until the worker has read it from its socket.
     const isCertain = topic.isPersistent || unfinished?.length === 0;
     unfinished = names.map((each) => progressOf(core, topic, each, members)).filter(({ backlog }) => backlog !== 0);
-    if (skipDelays ?? !unfinished.every(hasShortRetries)) skip(unfinished);
+    skip(unfinished);
     return isCertain && unfinished.length === 0 ? true : undefined;
   };
   const describe = (): string =>
@@ -110,12 +113,14 @@ function familyNameOf(topic: string): string {
 }
 
 /** Returns a function to call at each poll. It skips delays only while no handler runs, as a retry may need its result. */
-function delaySkipper(): (unfinished: readonly Progress[]) => void {
+function delaySkipper(isSkipped: (progress: Progress) => boolean): (unfinished: readonly Progress[]) => void {
   let wasIdle = false;
   let lastRemaining = 0;
   let skips = 0;
   let skippedAtMs = 0;
   return (unfinished) => {
+    const skipped = unfinished.filter(isSkipped);
+    if (skipped.length === 0) return;
     const isIdle = unfinished.every(({ workers }) => !workers.some((worker) => worker.isCallingHandler()));
     // The second poll gives messages on the wire time to arrive.
     const maySkip = wasIdle && isIdle;
@@ -126,7 +131,7 @@ function delaySkipper(): (unfinished: readonly Progress[]) => void {
     if (skips === 0) lastRemaining = remaining;
     if (++skips > FAST_SKIPS && monotonicNow() - skippedAtMs < SLOW_SKIP_INTERVAL_MS) return;
     skippedAtMs = monotonicNow();
-    for (const { subscription, workers, skippable } of unfinished) {
+    for (const { subscription, workers, skippable } of skipped) {
       for (const worker of workers) worker.skipDelays();
       for (const topic of skippable) topic.skipDelays(subscription);
     }

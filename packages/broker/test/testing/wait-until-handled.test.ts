@@ -264,6 +264,25 @@ it("keeps no reference to a closed worker", async () => {
   expect(isListed()).toBe(false);
 });
 
+it("stops waiting for a subscription that has gone", async () => {
+  await send(["a"]);
+  await start({ handler: () => {} });
+  const options = { subscriptionMode: "NonDurable", subscriptionInitialPosition: "Earliest" } as const;
+  const temporary = await client.subscribe({ topic: "orders", subscription: "temporary", ...options });
+  const handled = pulsar.broker.waitUntilHandled("orders", undefined, { timeoutMs: 2000 });
+  await temporary.close();
+  await expect(handled).resolves.toBeUndefined();
+});
+
+it("keeps shortened delays while another subscription has a backlog", async () => {
+  const { attempts } = await start({ retry: { minDelayMs: 10, maxDelayMs: 100 }, handler: retryInAnHour });
+  await client.subscribe({ topic: "orders", subscription: "other" });
+  await send(["a"]);
+  await vi.waitFor(() => expect(attempts).toEqual([1]), POLLING);
+  await expect(pulsar.broker.waitUntilHandled("orders", undefined, { timeoutMs: 200 })).rejects.toThrow("backlog");
+  expect(attempts).toEqual([1]);
+});
+
 it("ignores the subscription of a compacted topic", async () => {
   pulsar.broker.createNamespace("public/compacted", { compactionThreshold: 1_000_000 });
   const topic = "public/compacted/orders";
