@@ -1,4 +1,4 @@
-import { reasonOf } from "@pulsewire/protocol/internal";
+import { letClusterWorkerExit, reasonOf } from "@pulsewire/protocol/internal";
 import { CommanderError } from "commander";
 import { CommandError, codeOf, EXIT, exitCodeOf, Stopped } from "./errors.ts";
 import { createProgram } from "./program.ts";
@@ -25,6 +25,7 @@ export async function main(args: readonly string[], version: string): Promise<nu
     if (!(error instanceof Stopped)) process.stderr.write(`pulsewire: ${describe(error)}\n`);
     return exitCodeOf(error);
   } finally {
+    letClusterWorkerExit();
     // These commands load the user's code, whose timers or connections would keep the process alive.
     if (["plan", "apply"].includes(program.args[0] ?? "")) setTimeout(() => process.exit(), EXIT_DELAY_MS).unref();
   }

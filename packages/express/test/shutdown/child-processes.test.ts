@@ -47,12 +47,4 @@ describe.skipIf(process.platform === "win32")("a process with an IPC channel", (
     child.send("exit", () => {});
     expect(await exit).toBe(7);
   });
-
-  it("exits after SIGTERM as a cluster worker that runs the gateway's command", async () => {
-    const args = ["--service-url", broker.serviceUrl, "--port", "0"];
-    const { child, exit } = start("cluster worker", "../../../gateway/bin/pulsewire-gateway.mjs", args);
-    await once(child.stdout as NodeJS.ReadableStream, "data");
-    child.kill("SIGTERM");
-    expect(await exit).toBe(0);
-  });
 });

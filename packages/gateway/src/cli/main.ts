@@ -1,6 +1,12 @@
 import type { AddressInfo } from "node:net";
 import { PulsarError } from "@pulsewire/client";
-import { createLineLogger, type LogFields, UsageError, waitForSignal } from "@pulsewire/protocol/internal";
+import {
+  createLineLogger,
+  type LogFields,
+  letClusterWorkerExit,
+  UsageError,
+  waitForSignal,
+} from "@pulsewire/protocol/internal";
 import { WebSocketGateway } from "../gateway.ts";
 import { type FlagValues, readFlags } from "./flags.ts";
 import { HELP_TEXT } from "./help-text.ts";
@@ -17,6 +23,8 @@ export async function main(args: readonly string[], version: string): Promise<nu
     return 0;
   } catch (error) {
     return reportError(error);
+  } finally {
+    letClusterWorkerExit();
   }
 }
 
