@@ -184,7 +184,7 @@ export class Settlement {
     const { retry, deadLetter } = this.#plan.options;
     const { received, attempt, entry } = job;
     const { reason, confirmation } = failure;
-    reports.onFailed(received, failure, attempt, retry.maxAttempts);
+    reports.onFailed(received, failure, attempt, this.#plan.options);
     // An aborted transaction makes the broker redeliver.
     if (failure.isTransient) entry.expectRedelivery();
     if (isFinal(failure, attempt, retry.maxAttempts)) {

@@ -107,11 +107,12 @@ it("summarizes the failures that follow a close without leaving a timer", async 
 });
 
 it.each([
-  ["a final failure", new DeadLetterError("bad"), ["had a non-retryable failure", "had a non-retryable failure"]],
-  ["an attempt beyond the limit", new Error("bad"), ["failed attempt 1 of 1", "failed attempt 2"]],
-])("prints no limit of attempts for %s", async (_, error, texts) => {
+  ["retry", new DeadLetterError("bad"), ["had a non-retryable failure", "had a non-retryable failure"]],
+  ["retry", new Error("bad"), ["failed attempt 1", "failed attempt 2"]],
+  ["ack", new Error("bad"), ["failed attempt 1 of 1"]],
+] as const)("prints a limit of attempts only if it ends the retries: %s, %s", async (onExhausted, error, texts) => {
   using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
-  const retry = { mode: "inline", maxAttempts: 1 } as const;
+  const retry = { mode: "inline", maxAttempts: 1, onExhausted } as const;
   const { advance, stopListening } = await start(["a"], {
     retry,
     deadLetter: false,

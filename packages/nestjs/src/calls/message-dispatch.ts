@@ -387,12 +387,11 @@ export class MessageDispatch implements Dispatch {
     payloads: unknown[],
   ): Promise<Outcome> {
     const { attempt } = delivery;
-    const { maxAttempts } = this.#plan.options.retry;
     const { reports } = this.#services;
     const handle = async (handler: EventRegistration, index: number): Promise<Outcome> => {
       const outcome = await this.#handleEvent(handler, attempt.message, delivery, payloads[index]);
       if (isRateLimited(outcome)) return outcome;
-      if ("reason" in outcome) reports.onFailed(attempt.message, outcome, attempt.number, maxAttempts);
+      if ("reason" in outcome) reports.onFailed(attempt.message, outcome, attempt.number, this.#plan.options);
       return UNSETTLED;
     };
     // A rate limit also applies here. The engine runs the message again, unless a handler has settled it.

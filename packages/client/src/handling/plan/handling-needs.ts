@@ -11,6 +11,7 @@ import {
   withSubscription,
 } from "../../needs/needs.ts";
 import { consumerOptionsOf } from "./consumer-options.ts";
+import { retriesForever } from "./handling-options.ts";
 import { crashTopicOf, type HandlingPlan } from "./handling-plan.ts";
 
 /**
@@ -35,9 +36,9 @@ export function handlingNeeds(plan: HandlingPlan): Need[] {
 }
 
 /** Returns the longest retry delay, or 0 if it is within `maxLocalDelayMs`, so that the broker need not delay it. */
-function longestRetryDelayMs({ options: { retry, deadLetter }, maxLocalDelayMs = 0 }: HandlingPlan): number {
-  const retries =
-    deadLetter === false && retry.onExhausted === "retry" ? Number.MAX_SAFE_INTEGER : retry.maxAttempts - 1;
+function longestRetryDelayMs({ options, maxLocalDelayMs = 0 }: HandlingPlan): number {
+  const { retry } = options;
+  const retries = retriesForever(options) ? Number.MAX_SAFE_INTEGER : retry.maxAttempts - 1;
   const delayMs = retries === 0 ? 0 : redeliveryDelayMs(retry, retries - 1);
   return delayMs > maxLocalDelayMs ? delayMs : 0;
 }

@@ -83,6 +83,11 @@ export interface HandlingOptions {
 /** @inline */
 export type ErrorClass = abstract new (...args: never[]) => unknown;
 
+/** Whether a failing message is still retried after `retry.maxAttempts`. */
+export function retriesForever({ retry, deadLetter }: HandlingOptions): boolean {
+  return deadLetter === false && retry.onExhausted === "retry";
+}
+
 /** The defaults that differ between workers and NestJS handlers. */
 interface HandlingDefaults extends Pick<HandlingOptions, "concurrency" | "nonRetriable"> {
   /** The default retry mode of shared subscriptions without ordering. */

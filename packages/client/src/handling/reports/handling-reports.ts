@@ -7,6 +7,7 @@ import { explainFault } from "../../faults/operator-faults.ts";
 import type { Message } from "../../message.ts";
 import type { Failure } from "../calls/outcome.ts";
 import { publishedPlaceOf } from "../jobs/as-published.ts";
+import { type HandlingOptions, retriesForever } from "../plan/handling-options.ts";
 
 type Level = "warn" | "error";
 
@@ -62,10 +63,16 @@ export class HandlingReports {
     else this.#onError("stop", topic, "can get no more messages", error);
   }
 
-  onFailed(message: Message<unknown>, { kind, reason, error }: Failure, attempt: number, maxAttempts: number): void {
+  onFailed(
+    message: Message<unknown>,
+    { kind, reason, error }: Failure,
+    attempt: number,
+    options: HandlingOptions,
+  ): void {
     const fields = { topic: message.topic, messageId: message.messageId.toString(), attempt, error };
-    // Retries go past the limit if no dead letter can be stored.
-    const count = attempt > maxAttempts ? attempt : `${attempt} of ${maxAttempts}`;
+    const { maxAttempts } = options.retry;
+    // Retries also go past the limit if the broker refuses the dead letter.
+    const count = retriesForever(options) || attempt > maxAttempts ? attempt : `${attempt} of ${maxAttempts}`;
     const what = kind === "fatal" ? "had a non-retryable failure" : `failed attempt ${count}`;
     const text = `${what} for message ${fields.messageId}`;
     if (this.#prints("failed")) this.log("error", "PULSEWIRE_HANDLER_FAILED", "failed attempt", text, reason, fields);
