@@ -1,7 +1,8 @@
-// An oxlint configuration that lets a folder of src/ import only from the rows below its own in docs/architecture.md.
+// An oxlint configuration that lets a folder of src/ import only from the rows below its own in a drawing.
 import { readdirSync, readFileSync } from "node:fs";
 
-const page = readFileSync(new URL("../../docs/architecture.md", import.meta.url), "utf8");
+const PAGE = "docs/contributing/source-folders.md";
+const page = readFileSync(new URL(`../../${PAGE}`, import.meta.url), "utf8");
 
 /**
  * @param {string} folder the package's folder
@@ -14,13 +15,13 @@ function overridesOf(folder, heading) {
 
   return readdirSync(new URL(`../../packages/${folder}/src`, import.meta.url)).map((name) => {
     const row = rows.findIndex((names) => names.includes(name));
-    if (row === -1) throw new Error(`add ${name} to "${heading}" in docs/architecture.md`);
+    if (row === -1) throw new Error(`add ${name} to "${heading}" in ${PAGE}`);
     const forbidden = rows
       .slice(0, row + 1)
       .flat()
       .filter((other) => other !== name);
     const regex = `^(\\.\\.?/)+(src/)?(${forbidden.join("|")})(/|$)|^@pulsewire/${folder}(/|$)`;
-    const message = `${name} may import only from the rows below it in docs/architecture.md`;
+    const message = `${name} may import only from the rows below it in ${PAGE}`;
     return {
       files: [`**/packages/${folder}/src/${name}`, `**/packages/${folder}/src/${name}/**`],
       rules: { "no-restricted-imports": ["error", { patterns: [{ regex, message }] }] },
