@@ -10,7 +10,7 @@ import { readRelease, releaseFile, releases } from "../src/releases.ts";
 
 it("has the recording of every release", () => {
   const builds = ["eaea6ae", "dbb1539d", "190eeeaf", "a38b37f4", "8a042a96", "6a6260e7", "d66ce8c4"];
-  expect(releases).toEqual(expect.arrayContaining([...builds, "0.1.0", "0.2.0"]));
+  expect(releases).toEqual(expect.arrayContaining([...builds, "0.1.0", "0.2.0", "0.3.0"]));
 });
 
 describe.each(releases)("the data directory of release %s", (release) => {

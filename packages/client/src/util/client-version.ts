@@ -1,5 +1,5 @@
 /** A test checks that this matches package.json. */
-export const PACKAGE_VERSION = "0.2.0";
+export const PACKAGE_VERSION = "0.3.0";
 
 export const CLIENT_VERSION: string = `Pulsewire-v${PACKAGE_VERSION}`;
 
