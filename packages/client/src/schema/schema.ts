@@ -149,7 +149,8 @@ export interface BuiltInSchemas {
    * message key, so it controls routing and compaction.
    *
    * If a half is `Schema.json()`, `Schema.bytes` or `Schema.autoConsume`, a consumer accepts the topic's schema for that
-   * half, and registers nothing. A producer registers `Schema.json()` as bytes.
+   * half, and registers nothing. A producer registers `Schema.json()` as bytes, so on a database connector's topic,
+   * give it the connector's Avro definitions for both halves.
    */
   keyValue<K, V>(key: Schema<K>, value: Schema<V>, encodingType?: KeyValueEncodingType): Schema<KeyValue<K, V>>;
 
@@ -157,7 +158,7 @@ export interface BuiltInSchemas {
    * For consumers and readers: decodes each message with its writer's schema, or as bytes if it has no schema version.
    *
    * As in Java, that applies to producers without a schema and to clients that omit the version. Read the latter with
-   * an explicit schema.
+   * an explicit schema. Text is read in the charset that Java's `new StringSchema(charset)` has registered.
    */
   readonly autoConsume: Schema<GenericRecord>;
   /** For producers: publishes pre-encoded payloads and rejects any that do not match the topic's schema. */

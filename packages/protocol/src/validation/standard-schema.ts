@@ -4,7 +4,32 @@ import { TooCostlyError, validateWithinLimit } from "./cost/validation-limit.ts"
 import { invalidValue, type ValidationIssue } from "./issues.ts";
 import { ownException } from "./own-exceptions.ts";
 
-/** A Standard Schema validator. */
+/**
+ * A Standard Schema validator.
+ *
+ * If a refinement or a transform throws, its exception is the `cause` of the client's error. A definition's `parse()` and
+ * `stringify()` throw the exception itself. An Express route and the gateway log it, and do not show it to their caller.
+ *
+ * A function such as that of `z.preprocess()` gets its value as it is stored. If the validator then rejects a date, a
+ * bigint or a null, that is converted and validated again. Inside a union or a fallback, both forms are tried. A field
+ * counts as coerced if its validator converts null as it does any other value, as `Number()` does.
+ *
+ * Pulsewire reads the structure of Zod, Valibot and ArkType. For another library, or a wrapper around a validator, it
+ * converts only the values that the validator rejects, with these limits:
+ *
+ * - A bigint is restored only if the error contains "bigint".
+ * - If the validator reports one issue at a time, a value can have at most 32 dates, bigints and nulls. Otherwise, a flat
+ *   list can have about 100,000 nulls to convert.
+ * - A send rejects a date or a bigint that a fallback or a union would lose. Routes and the gateway cannot see that loss.
+ * - A null or a missing field inside a plain union reaches the validator as it is. So does a missing field in a plain
+ *   union behind `z.preprocess()`.
+ * - A coerced null is found only if the output has `0`, `false`, `"null"` or the date of 1970 in the same field, which
+ *   usually takes two or three more validations. A route's `validate` does not look for one.
+ * - A null may stay coerced in a required boolean. It also does if the validator returns its own argument, or reports one
+ *   issue at a time and gives more than 8 other nulls a value.
+ * - A field that converts other values counts as coerced even if it allows null first, as
+ *   `z.coerce.number().nullable().transform((n) => n ?? 0)` does. Use `.nullish()` there.
+ */
 export interface StandardValidator<Input = unknown, Output = Input> {
   readonly "~standard": {
     readonly version: 1;

@@ -98,7 +98,7 @@ export class Rollout {
 
   async #checkStoredMessages(running: RunningWorker): Promise<void> {
     // The first step may not have stored a dead letter yet.
-    if (this.#step > 1) await runCommand(this.#context, "Backlogs, retries and dead letters");
+    if (this.#step > 1) await runCommand(this.#context, "Replaying dead letters");
     const late = await this.#startWorker(running.version, `late-${this.#step}`);
     await eventually(async () => {
       this.#expectHandled(late, "backlog", this.#writers);
