@@ -49,7 +49,8 @@ export interface ExpressPulsarOptions {
   readonly producer?: RouteProducerOptions | undefined;
   /**
    * Maximum topics with an open producer. At the limit, an idle producer is evicted or the request gets a 503. Default
-   * 100. The tenants' topics of `topicPer` do not count.
+   * 100. The tenants' topics of `topicPer` do not count, but above this number, a new producer closes those of them that
+   * were unused for a minute.
    */
   readonly maxTopics?: number | undefined;
   /**

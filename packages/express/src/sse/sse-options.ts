@@ -38,7 +38,12 @@ export interface SseOptions<Topic = string, Received = Message<Uint8Array>> {
    * name, so `authorize` must check both forms. Default true with `allowTopics`, otherwise false.
    */
   readonly allowScalableTopics?: boolean | undefined;
-  /** Authorizes a stream. Return `true` to allow it, `false` for a 403, or `{ status, reason }`. */
+  /**
+   * Authorizes a stream. Return `true` to allow it, `false` for a 403, or `{ status, reason }`.
+   *
+   * If you limit each user's streams, count them here. When `followEvents` reconnects to the same process, the route ends
+   * its previous stream after your middleware, but before this function and `maxConnections`.
+   */
   readonly authorize?: ((request: Request, topic: string) => Decision | Promise<Decision>) | undefined;
   /**
    * Start position when the request has no usable `Last-Event-ID` or `?from=`: `earliest`, `latest` or a time such as
@@ -84,6 +89,9 @@ export interface SseOptions<Topic = string, Received = Message<Uint8Array>> {
    *
    * The stream ends with a `pulsewire-position` event, unless an event has already carried that id. The client
    * reconnects within 250 ms. Allow several seconds, or a client that is behind may not catch up on a busy server.
+   *
+   * It also limits how long a dead connection stays. A client sends nothing, so its stream otherwise lasts until TCP gives
+   * up, or until `maxStalledMs` after its buffers fill.
    */
   readonly maxAgeMs?: number | undefined;
   /** Maximum concurrent clients. Further clients get a 503. Default 1000, minimum 1. */

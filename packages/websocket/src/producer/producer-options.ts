@@ -65,6 +65,9 @@ export interface ProducerOptions<T = Uint8Array, Name = string> {
    * messages resent after a reconnect are stored exactly once (at least once on partitioned topics).
    *
    * The service numbers each partition separately. Resends are also at least once after it has rejected a message.
+   *
+   * If a message is resent across a deploy that changes the gateway's definition, and only one of the two accepts it,
+   * `send()` may resolve although it was not stored, or reject although it was.
    */
   readonly initialSequenceId?: bigint | number | undefined;
   /** Key names for server-side encryption. The service must have a key reader. Default none. */
