@@ -29,7 +29,8 @@ it.skipIf(skipped !== "")(`works as printed in Chromium and Firefox${skipped}`, 
   await using registry = await watchRegistry();
   // StrictMode runs each effect twice only in development.
   const guide = await Guide.open("docs/live-pages.md", root, { ...registry.settings, NODE_ENV: "development" });
-  const [setup = "", adding = "", deleting = ""] = guide.text.split(/^(?=## 5\. Try it|Delete one)/mu);
+  // tools/readme-programs runs the programs before the first step.
+  const [, setup = "", adding = "", deleting = ""] = guide.text.split(/^(?=### 1\. |### 5\. |Delete one)/mu);
   await guide.follow(setup);
   expect(guide.files).toEqual(["topics.ts", "server.ts", "main.jsx", "index.html"]);
   await guide.checkTypes();
