@@ -35,7 +35,30 @@ Packages: ${names}
   -D, --dev                 the packages after this flag are dev dependencies; as the last argument, all are
   --replace-pulsar-client   install @pulsewire/pulsar-client under the name ${officialClient}, also for
                             workspace members and libraries
-  --package-manager <name>  npm, pnpm or yarn (default: the project's, or npm)`;
+  --package-manager <name>  npm, pnpm or yarn (default: the project's, or npm)
+
+In a monorepo, ${vendorPath} is at the root. If the install fails, the project
+stays as it was. The command names a peer dependency whose version is unsupported.
+npm then refuses the install, while pnpm and Yarn complete it.
+
+"add nestjs" installs a missing @nestjs/microservices in a version no newer than
+your @nestjs/core, whose private files it imports. If that writes a range such as
+">=11.0.0 <=11.2.1", raise the upper limit when you upgrade NestJS.
+
+After --replace-pulsar-client:
+  - If a workspace has a library with ${officialClient} as a peer, npm 10 and 11 can
+    fail with ERESOLVE in "npm install <library>" or "npm update". Use npm 12.
+  - If you install one member with "yarn workspaces focus", also run add in that
+    member. Otherwise its libraries cannot find @pulsewire/client.
+  - "pnpm deploy" leaves a broken link. Use "pnpm install --prod --filter <member>".
+  - pnpm and Yarn may warn that the version is outside a library's peer range. The
+    library still loads it.
+
+If you install the git URL as a dependency instead:
+  - Ignore npm's warning about allowScripts. The package has already been built.
+  - With pnpm 10, append #<full commit hash> to both URLs. It downloads pnpm 12 for
+    the build, which fails if your registry mirror serves no package signatures.
+  - Give @nestjs/microservices the major version of your other NestJS packages.`;
 
 /** Returns the exit code. @param {string[]} args */
 export async function main(args) {
