@@ -48,6 +48,8 @@ export interface PulsarClientProxyOptions<Topic = string> {
    * The definitions or topic names that this proxy sends to. `PulsarHealthIndicator.isReady()` is `down` until the broker
    * has accepted a producer for each, which checks its topic, grant and schema. A request's definition also checks the
    * reply topic. List a topic as your calls name it, because a name does not have its definition's schema. Default none.
+   *
+   * With this option or `replyTopic`, the proxy also gets the start check, unless it has `declareTopics`.
    */
   readonly checkRoutes?: readonly (string | AnyDefinition)[] | undefined;
   /** Milliseconds that `send()` waits for each reply, including time spent connecting. Default 30 000, minimum 1. */

@@ -1,5 +1,5 @@
 // @module-tag long-on-pulsar
-// Tests each cell of the probe table. The expected answers come from the page itself.
+// Tests each listed situation and each cell of the probe table. The expected answers come from the page itself.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isOperatorFault } from "@pulsewire/client/internal";
@@ -7,14 +7,25 @@ import { assert, expect } from "vitest";
 import { onOwnBroker } from "../../../src/suite/on-each-broker.ts";
 import { WAIT } from "../readiness-kit.ts";
 import { INSTANCES, type Instance } from "./instances.ts";
-import { SITUATIONS } from "./situations.ts";
+import { ONLY_FOR, SITUATIONS } from "./situations.ts";
 import { createStage } from "./stage.ts";
 
 const page = readFileSync(new URL("../../../../../docs/deploys.md", import.meta.url), "utf8");
-const [headings = [], , ...rows] = (/^\| Situation \|.*?\|(?=\n\n)/msu.exec(page)?.[0] ?? "")
-  .replace(/\*\*|\[|\]\(.*?\)/gu, "")
-  .split("\n")
-  .map((line) => line.split(/ ?\| ?/u).slice(1, -1));
+
+/** Returns the lines of the list or table after a sentence, without links. */
+const linesAfter = (sentence: string): string[] =>
+  (page.split(`${sentence}\n\n`)[1]?.split("\n\n")[0] ?? "").replace(/\[|\]\(.*?\)/gu, "").split("\n");
+
+const [headings = [], , ...differing] = linesAfter("Services differ in these situations:").map((line) =>
+  line.split(/ ?\| ?/u).slice(1, -1),
+);
+const columns = headings.slice(1).map((heading) => heading.split(" ")[0] ?? "");
+const listed = (sentence: string, answer: string): string[][] =>
+  linesAfter(sentence)
+    .map((line) => line.slice("- ".length))
+    .map((row) => [row, ...columns.map((column) => ((ONLY_FOR[row] ?? columns).includes(column) ? answer : ""))]);
+const rows = [...listed("is not ready if:", "not ready"), ...listed("stays ready if:", "ready"), ...differing];
+assert.sameMembers(columns, Object.keys(INSTANCES));
 assert.sameMembers(
   rows.map(([row]) => row),
   Object.keys(SITUATIONS),
@@ -30,7 +41,7 @@ async function answersOf(instance: Instance): Promise<string> {
 
 onOwnBroker("the probe table", { auth: true, authorization: true }, (behaviour) => {
   const cells = rows.flatMap(([row = "", ...answers]) =>
-    answers.map((answer, index) => ({ row, answer, column: headings[index + 1]?.split(" ")[0] ?? "" })),
+    answers.map((answer, index) => ({ row, answer, column: columns[index] ?? "" })),
   );
   for (const { row, column, answer } of cells.filter((cell) => cell.answer !== "")) {
     for (const [name, { before, later, repair }] of Object.entries(SITUATIONS[row] ?? {})) {

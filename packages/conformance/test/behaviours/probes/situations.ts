@@ -1,4 +1,4 @@
-// How to bring about each row of the probe table in docs/deploys.md.
+// How to bring about each situation of the readiness probes in docs/deploys.md.
 
 import { once } from "node:events";
 import { DeadLetterError, Schema } from "@pulsewire/client";
@@ -82,7 +82,21 @@ function heldProducer(options: Stage["producer"]): Situation {
   };
 }
 
-/** By the text of the row's first cell, without links. */
+/** The services that a listed situation concerns, unless it concerns all. */
+export const ONLY_FOR: Readonly<Record<string, readonly string[]>> = {
+  "at the start, the old instance holds a route's producer name or exclusive access": ["Express", "NestJS"],
+  "a retry or dead letter is refused": ["NestJS", "Worker"],
+  "a service's replies to a caller are refused": ["NestJS"],
+  "a caller's reply topic is refused, or one of its `checkRoutes` is refused at the start": [
+    "Express",
+    "NestJS",
+    "Worker",
+  ],
+  "a handler is paused, or its circuit breaker is open": ["NestJS", "Worker"],
+  "a handler has failed": ["NestJS", "Worker"],
+};
+
+/** By the text of the list item or of the row's first cell, without links. */
 export const SITUATIONS: Readonly<Record<string, Readonly<Record<string, Situation>>>> = {
   "a topic is moving, or a partition has lost its broker": {
     "a lost partition": {
