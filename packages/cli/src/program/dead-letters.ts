@@ -45,6 +45,12 @@ a usable one, the copy goes to its origin. If that has another subscription, a
 reader or compaction, the command publishes nothing and exits with 2, unless you
 pass --all-subscriptions. The role needs produce and consume on the retry topic.
 
+A retry topic in --to must be usable too. Any other target is checked like the
+origin if it is the origin, if it has the subscription that failed, or if the
+dead letter names no origin. On a custom retryLetterTopic, the copy is a new
+message. If a dead letter names no subscription, that comes from its topic's
+default name or --source-subscription. Without either, the origin may have one.
+
 The copy keeps the payload, schema, keys, event time, encryption, context.id and
 all properties except those about the failure, so its attempts start again.
 REPLAYED_MESSAGE_ID has the original's message id. A Pulsewire dead letter piped
@@ -63,6 +69,11 @@ It takes only the dead letters that exist when it starts, and a repeated replay
 publishes nothing twice. Those that are filtered out or cannot be replayed stay
 on the subscription. On Ctrl-C, it has five seconds to acknowledge what it has
 published. It fails if --id names no dead letter.
+
+Apache Pulsar 4.0 by default forgets acknowledgements inside a batch. So the
+command records replayed parts in the subscription's pulsewire.replayed.*
+properties, for about 5,000 batches of a partition. Other consumers ignore the
+record. "subscriptions seek" clears it, but a seek by another tool does not.
 
 An entry that a consumer could not decode is never replayed, even with --force.
 The command reports it and exits with 1. "list --json" prints its bytes.`,
