@@ -39,7 +39,7 @@ const OAUTH2_PARAMS = [
 /**
  * Creates an Authentication from the settings of the Java, C++, Python or Node client, such as those in `client.conf`.
  *
- * Parameter names may be in camel case or snake case. Unknown and empty parameters are ignored.
+ * Parameter names may be in camel case or snake case. Empty parameters are ignored, and unknown ones refused.
  *
  * - `token`: `token`, `file` or `env`.
  * - `tls`: `tlsCertFile` and `tlsKeyFile`, or `certificatePath` and `privateKeyPath`.
