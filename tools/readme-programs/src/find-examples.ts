@@ -12,6 +12,7 @@ const stepsByName: ReadonlyMap<string, readonly string[]> = new Map([
   ["subscribe", ["send notes hello", "prints received hello", "stop"]],
   ["createWorker", ["send drinks tea", "prints billed tea", "stop"]],
   ["createPulsar", ['POST /tickets {"id":"T-1","seats":2}', "prints 202 {", "stop"]],
+  ["PulsarServer", ['send orders.paid {"id":7}', "prints shipped order 7", "stop"]],
   // Without handlers, it exits by itself.
   ["forRoot", ["prints successfully started"]],
   [

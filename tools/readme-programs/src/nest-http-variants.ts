@@ -6,11 +6,17 @@ type Program = ReadmeProgram & { readonly document: string; readonly name: strin
 
 const document = "docs/reference/nestjs.md";
 
+/** Whether this is the program of the guide's section on an HTTP API. */
+export function isNestHttpGuide(program: Program): boolean {
+  return program.document === "docs/nestjs.md" && program.title === "An HTTP API in NestJS";
+}
+
 /** Returns the program of the guide to an HTTP API in NestJS with the fragments of its reference, once for each adapter. */
 export function nestHttpVariants(repository: string, programs: readonly Program[]): readonly Program[] {
-  const guide = programs.find((each) => each.document === "docs/nestjs.md");
+  const guide = programs.find(isNestHttpGuide);
   const page = readFileSync(join(repository, document), "utf8");
-  const fragments = [...page.matchAll(/```ts fragment\n(.*?)```/gsu)].map(([, source = ""]) => source);
+  const section = page.split("\n## NestJS and HTTP\n")[1] ?? "";
+  const fragments = [...section.matchAll(/```ts fragment\n(.*?)```/gsu)].map(([, source = ""]) => source);
   const [addedField = "", mounted = "", idempotent = "", callRoute, fastifyMethod] = fragments;
   if (guide === undefined || callRoute === undefined || fastifyMethod === undefined) {
     throw new Error(`${document} lacks a fragment, or its guide has no program`);

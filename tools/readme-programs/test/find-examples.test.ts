@@ -31,6 +31,7 @@ it("has an example for each main entry point", () => {
     "express: createPulsar",
     "gateway: WebSocketGateway",
     "nestjs: PulsarEvent",
+    "nestjs: PulsarServer",
     "nestjs: forRoot",
     "protocol: defineRequest",
     "protocol: defineTopic", // with a schema

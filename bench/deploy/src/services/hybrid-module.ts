@@ -1,4 +1,4 @@
-// Follows docs/nestjs.md and docs/nestjs.md. Set no option here that the guides don't show.
+// Follows docs/nestjs.md. Set no option here that the guide doesn't show.
 import "reflect-metadata";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Controller, Get, Inject, Module, Param, ServiceUnavailableException } from "@nestjs/common";

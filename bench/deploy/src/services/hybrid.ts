@@ -1,4 +1,4 @@
-// Follows docs/nestjs.md and docs/nestjs.md. Set no option here that the guides don't show.
+// Follows docs/nestjs.md. Set no option here that the guide doesn't show.
 import "./exit-with-parent.ts";
 import { NestFactory } from "@nestjs/core";
 import { getPulsarClientToken, PulsarModule } from "@pulsewire/nestjs";

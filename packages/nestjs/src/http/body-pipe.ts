@@ -45,9 +45,10 @@ const EXCEPTIONS: Readonly<Record<number, typeof BadRequestException>> = {
  *
  * An invalid body gets a 422 with `errors: [{ pointer, message }]`. So does an integer beyond 2^53 or a U+FFFD, which
  * the JSON parser may have changed. To accept those, pass the pipe to `@RawBody()`. A missing body gets a 400, and JSON
- * that is labelled as a form a 415.
+ * that is labelled as a form a 415. On Express, an empty JSON body counts as `{}`. A request without input needs no pipe.
  *
- * `publishTo()` and `requestFrom()` validate the result again, so the validator must accept its own output.
+ * `publishTo()` and `requestFrom()` validate the result again, so the validator must accept its own output. If it would
+ * change a `Date` of its own, as a fallback does, the pipe responds with 422 and logs the fault.
  */
 export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, Promise<Value>> {
   readonly #name: string;

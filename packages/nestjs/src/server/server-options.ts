@@ -29,6 +29,8 @@ export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptio
    * How `listen()` behaves while the broker is unreachable. With `fail`, the default, it rejects after the client's
    * `operationTimeoutMs`. With `retry`, it waits for the broker. With `background`, it resolves after at most 3 seconds,
    * so that a hybrid application can serve HTTP. The server then logs and retries every error until it has subscribed.
+   *
+   * In every mode, a shutdown or a permanent error, such as a missing grant, rejects a pending `listen()`.
    */
   readonly startup?: "fail" | "retry" | "background" | undefined;
   /**

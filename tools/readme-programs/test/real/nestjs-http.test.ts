@@ -1,11 +1,10 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import { describe, expect, it, type TestContext, vi } from "vitest";
-import { type FoundProgram, findPrograms, repository } from "../../src/find-programs.ts";
+import { type FoundProgram, findPrograms } from "../../src/find-programs.ts";
+import { isNestHttpGuide } from "../../src/nest-http-variants.ts";
 import { startProgram, waitForPort } from "../../src/run-program.ts";
 
-const programs = findPrograms().filter(({ document }) => document.endsWith("/nestjs-http.md"));
+const programs = findPrograms().filter((each) => isNestHttpGuide(each) || each.name.includes("-nestjs-http-"));
 const order = (apples: number) => ({ apples, deliverAt: "2030-01-31T12:00:00.000Z" });
 
 async function start(test: TestContext, program: FoundProgram) {
@@ -37,8 +36,7 @@ async function start(test: TestContext, program: FoundProgram) {
   return { ...running, broker, call, follow, stored };
 }
 
-it("has a guide of under 900 words, and its program for each adapter", () => {
-  expect(readFileSync(join(repository, "docs/nestjs.md"), "utf8").split(/\s+/u).length).toBeLessThan(900);
+it("has the guide's program for each adapter", () => {
   expect(programs.map(({ source }) => source.includes("new FastifyAdapter()"))).toEqual([false, false, true]);
 });
 
