@@ -1,9 +1,12 @@
 // Pulsar keeps one schema history for the persistent and the non-persistent topic of a name. It deletes that history
 // with the inactive non-persistent topic, unless that one is partitioned. The binary protocol cannot create partitions.
 
-import { isNonPersistent, parentTopicOf, warnOnce, withDomain } from "@pulsewire/protocol/internal";
+import { isNonPersistent, parentTopicOf, untilAborted, warnOnce, withDomain } from "@pulsewire/protocol/internal";
 import { internalsOf } from "../client-internals.ts";
+import { NotAllowedError } from "../errors.ts";
+import type { LookupService } from "../lookup/lookup-service.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
+import { hasCode } from "../util/has-code.ts";
 
 /** A producer or consumer. */
 interface Attached {
@@ -22,17 +25,54 @@ export async function warnOfSharedSchemas(client: object, attached: Attached): P
   if (internals === undefined || !isNonPersistent(topic) || parentTopicOf(topic) !== topic) return;
   const { lookup, logger } = internals.context;
   const signal = internals.shutdown.closing;
-  const persistent = withDomain("persistent", topic);
   try {
     if (signal.aborted || attached.statistics().partitions.size > 0) return;
-    if ((await lookup.schema(topic)) === undefined) return;
-    // Without a persistent topic, no stored message needs the schemas.
-    await lookup.partitions(persistent, { signal, autoCreate: false });
-    const risk = `Pulsar will delete the schemas of ${persistent} if it deletes the inactive ${topic}, which has no partitions`;
-    warnOnce(logger, "PULSEWIRE_SCHEMAS_AT_RISK", `${risk}. ${remedyFor(topic)}`, { topic });
+    if (!(await sharesSchemas(lookup, topic, signal))) return;
+    warnOnce(logger, "PULSEWIRE_SCHEMAS_AT_RISK", `${riskOf(topic)}. ${remedyFor(topic)}`, { topic });
   } catch {
-    // The persistent topic is missing, or the broker has not answered. The next start checks again.
+    // The broker has not answered. The next start checks again.
   }
+}
+
+/**
+ * Call before using a non-persistent topic that the user may not have chosen. A topic that already exists passes,
+ * because leaving it idle would bring the deletion forward. If the broker does not answer, the topic passes too.
+ *
+ * @returns true if the topic shares no schemas, so that `warnOfSharedSchemas` need not ask again
+ * @throws NotAllowedError if the broker would create the topic, and so put a persistent topic's schemas at risk
+ */
+export async function refuseSharedSchemas(client: object, topic: string, signal: AbortSignal): Promise<boolean> {
+  const lookup = internalsOf(client)?.context.lookup;
+  if (lookup === undefined) return false;
+  const inspect = async (): Promise<"unshared" | "shared" | "harmful"> => {
+    if (!(await sharesSchemas(lookup, topic, signal))) return "unshared";
+    if (await exists(lookup, topic, signal)) return "shared";
+    // A namespace may give new topics partitions.
+    return (await lookup.partitions(topic, { signal })) > 0 ? "shared" : "harmful";
+  };
+  const result = await untilAborted(signal, inspect).catch(() => undefined);
+  if (result === "harmful") throw new NotAllowedError(riskOf(topic), { topic });
+  return result === "unshared";
+}
+
+/** Without a persistent topic, no stored message needs the schemas. */
+async function sharesSchemas(lookup: LookupService, topic: string, signal: AbortSignal): Promise<boolean> {
+  return (await lookup.schema(topic)) !== undefined && (await exists(lookup, withDomain("persistent", topic), signal));
+}
+
+async function exists(lookup: LookupService, topic: string, signal: AbortSignal): Promise<boolean> {
+  try {
+    await lookup.partitions(topic, { signal, autoCreate: false });
+    return true;
+  } catch (error) {
+    if (hasCode(error, "TOPIC_NOT_FOUND")) return false;
+    throw error;
+  }
+}
+
+function riskOf(topic: string): string {
+  const persistent = withDomain("persistent", topic);
+  return `Pulsar will delete the schemas of ${persistent} if it deletes the inactive ${topic}, which has no partitions`;
 }
 
 /** The policy comes first, because the broker can delete the topic within seconds of its last consumer's close. */

@@ -4,6 +4,7 @@ import {
   inRootContext,
   PROPERTIES,
   refusalOf,
+  refuseSharedSchemas,
   requestIdOf,
   retriedRefusalOf,
   temporarySubscription,
@@ -160,6 +161,8 @@ export class ControlTopic {
     };
     let timer = systemClock.setTimeout(checkRefusal, REFUSAL_CHECK_MS);
     try {
+      // A caller checks its own reply topic.
+      const isChecked = this.#isSubstitute || (await refuseSharedSchemas(this.#client, this.topic, signal));
       this.#consumer = await this.#client.subscribe(
         {
           topic: this.topic,
@@ -172,8 +175,7 @@ export class ControlTopic {
       );
       // A service works without it, and the topic may be a caller's.
       unmonitored(this.#consumer);
-      // A caller checks its own reply topic.
-      if (!this.#isSubstitute) void warnOfSharedSchemas(this.#client, this.#consumer);
+      if (!isChecked) void warnOfSharedSchemas(this.#client, this.#consumer);
       this.#refusedAtMs = undefined;
       this.refusal = undefined;
       const unwatch = watchTopicRefusals(

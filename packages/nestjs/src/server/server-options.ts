@@ -43,7 +43,8 @@ export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptio
   readonly maxPendingReplies?: number | undefined;
   /**
    * The non-persistent topic on which callers cancel reply streams. A short name resolves in `namespace`. Instances and
-   * services can share it. Default `<subscription>-control`.
+   * services can share it. Default `<subscription>-control`. If the persistent topic of that name has a schema, the
+   * server does not create this one, so give it a partition or choose another name.
    */
   readonly controlTopic?: string | undefined;
   /**

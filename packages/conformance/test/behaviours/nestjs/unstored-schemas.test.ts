@@ -97,8 +97,30 @@ onEachBroker("schemas that a non-persistent topic shares", (behaviour) => {
     await expect.poll(() => [service.topics, caller.topics], WAIT).toEqual([[`non-${topic}`], [`non-${topic}`]]);
   });
 
-  behaviour("cause a warning for a reply topic and a control topic", async (context) => {
+  behaviour("keep a service from creating its default control topic", async (context) => {
+    const { admin, namespace, topic } = context;
+    const client = context.connect();
+    await client.createProducer({ topic: `${namespace}/device-control`, schema });
+    const options = { client, namespace, subscription: "device", atMostOnce: true };
+    await startNestService(context, [controller(topic)], options);
+    expect(await lastValueFrom(connectNestClient(context, { client }).send(topic, 1))).toBe(1);
+    const stats = admin.topics.getStats(`non-persistent://${namespace}/device-control`);
+    await expect(stats).rejects.toMatchObject({ code: "NOT_FOUND" });
+  });
+
+  behaviour("let a service create a control topic that gets partitions", async (context) => {
+    const { admin, namespace, topic } = context;
+    const control = await topicWithSchema(context);
+    const policy = { allowAutoTopicCreation: true, topicType: "partitioned", defaultNumPartitions: 1 } as const;
+    await admin.namespaces.setAutoTopicCreation(namespace, policy);
+    await startNestService(context, [controller(topic)], { controlTopic: `non-${control}`, atMostOnce: true });
+    const { subscriptions } = await admin.topics.getStats(`non-${control}-partition-0`);
+    expect(Object.keys(subscriptions)).toHaveLength(1);
+  });
+
+  behaviour("cause a warning for a reply topic, and a control topic that is already in use", async (context) => {
     const [replyTopic, control] = [await topicWithSchema(context), await topicWithSchema(context)];
+    await context.connect().subscribe({ topic: `non-${control}`, subscription: "older-instance" });
     const request = requestOf(context.topic);
     const [service, caller] = [watch(context), watch(context)];
     const options = { client: service.client, controlTopic: `non-${control}`, atMostOnce: true };
