@@ -1,5 +1,12 @@
 import type { MessageId } from "@pulsewire/protocol";
-import { expectedStreamSubscription, isScalable, rejected, topicNameOf, warnOnce } from "@pulsewire/protocol/internal";
+import {
+  expectedStreamSubscription,
+  invalidOption,
+  isScalable,
+  rejected,
+  topicNameOf,
+  warnOnce,
+} from "@pulsewire/protocol/internal";
 import type { TopicDefinition } from "@pulsewire/protocol/topics";
 import type { Acknowledgeable, AcknowledgeOptions, NegativeAcknowledgeOptions } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
@@ -8,7 +15,7 @@ import { TopicsConsumer } from "../consumer/multi-topics/topics-consumer.ts";
 import type { ResolvedConsumerOptions } from "../consumer/options/resolve-consumer-options.ts";
 import { publicCall, settleAll } from "../consumer/promises.ts";
 import { toList } from "../consumer/to-list.ts";
-import { NotSupportedError } from "../errors.ts";
+import { InvalidConfigurationError, NotSupportedError } from "../errors.ts";
 import type { Message } from "../message.ts";
 import { asStored } from "../message-identity.ts";
 import { type CallOptions, optionsOrRefusal, Refusal } from "../options/call-options.ts";
@@ -153,13 +160,16 @@ export class ScalableConsumer<T> extends TopicsConsumer<T> {
     return subscriptionType === "Shared" || (retryEnable && topic === deadLetterPolicy?.retryLetterTopic);
   }
 
-  /** Warns of a name that the controller cannot handle. It works until the first split, and may have a backlog. */
+  /** Refuses a name that the controller cannot handle. It is harmless until a migration, which also checks for it. */
   #checkSubscription(topic: string, isClassic: boolean): void {
     const { subscription, subscriptionMode } = this.#options;
     const expected = expectedStreamSubscription(subscription);
     if (expected === undefined || subscriptionMode !== "Durable" || this.#isQueue(topic)) return;
-    const when = isClassic ? "once the topic is migrated, " : "";
-    const message = `${when}subscription "${subscription}" of ${topic} needs ${expected}`;
+    if (!isClassic) {
+      const problem = invalidOption("subscription", subscription, expected);
+      throw new InvalidConfigurationError(`consumer options for ${topic}`, [problem]);
+    }
+    const message = `once the topic is migrated, subscription "${subscription}" of ${topic} needs ${expected}`;
     warnOnce(this.#context.logger, "PULSEWIRE_SUBSCRIPTION_NAME", message, { topic, subscription });
   }
 
