@@ -9,7 +9,7 @@ const INTRODUCTION = `<!-- Generated from ${TABLE} by \`pnpm sync-warnings\`. --
 
 # Warnings
 
-This page lists the \`code\` of every warning. Match on the code, because the text may change.
+Match on a warning's \`code\`, because its text may change.
 
 Warnings go to your [logger](../monitoring.md#logs). Without a logger, they become process warnings named
 \`PulsewireWarning\`, or go to the console in a browser. A warning that belongs to no client, such as one from

@@ -49,6 +49,43 @@ const ALLOW = `
 To accept a problem that a policy causes, pass its kind to --allow. Otherwise
 "apply" leaves out the changes that would fail or stop a running service.`;
 
+const UNCHECKED = `
+Neither "plan" nor "apply" checks:
+  - Limits on traffic: the message size, publish, dispatch and subscribe rates,
+    resource groups, unacknowledged messages, and a backlog that grows later.
+    Deploy a worker soon after you create its subscription.
+  - Details that a list lacks: the number of instances, delays that your code
+    sets, a pattern's matches, temporary reply topics, the options of gateway
+    sessions, a consumer's cryptoKeyReader, the start position of a subscription
+    with properties, and the clients of an entry that you write yourself.
+  - An exclusive producer, or a consumer with another subscription type.
+  - Persistence quorums, offloading, entry filters, isolation policies, allowed
+    clusters, and limits on namespaces, connections and clients per address.
+  - Retention, quotas and limits on scalable topics.
+Only a superuser can check all of the broker's default policies. A problem that
+cannot be proven is a warning, and does not change the exit code.`;
+
+const COMPILING = `
+If Node cannot load the file, jiti compiles it without checking types. Code that
+ran before Node failed may run again. With jiti:
+  - Imports can omit the extension or end in ".js". "paths" and "baseUrl" come
+    from the tsconfig.json nearest to each file, and any file that it extends
+    must be installed. If your root has only a tsconfig.base.json, as with Nx,
+    put the cluster file in a project, or add a tsconfig.json that extends it.
+  - Decorators follow experimentalDecorators and emitDecoratorMetadata. Standard
+    decorators need your own loader: NODE_OPTIONS="--import tsx".
+  - A type alias has the metadata Object, so give Mongoose the type of such a
+    field: @Prop({ type: String }).
+  - A field without an initializer is set to undefined, whatever the target.
+    Mark it "declare" if a base class sets it.
+  - A namespace cannot export a "let" or "var".
+  - Use "import type" for a type from a file that must not run, such as main.ts.
+  - customConditions have no effect, so a workspace package loads from its last
+    build. Build first, or install tsx and set
+    NODE_OPTIONS="--import tsx --conditions=<condition>". If your decorators
+    need another tsconfig, set TSX_TSCONFIG_PATH too. tsx emits no decorator
+    metadata, so build first if your code needs it.`;
+
 function allowed(text: string, previous: readonly string[] = []): readonly string[] {
   const kinds = text.split(",");
   if (kinds.every((kind) => ALLOWABLE.includes(kind))) return [...previous, ...kinds];
@@ -65,7 +102,14 @@ export function addPlanCommands(program: Command): void {
 It exits with 0 if the cluster is prepared, with 6 if "apply" has changes to
 make, and with 7 if there is a problem that "apply" does not fix. With
 --allow changes, only a problem fails it.
-${ALLOW}`,
+${ALLOW}
+
+With --commands or --offline, subscriptions and grants on scalable topics are
+printed as commands of this tool. An offline grant replaces the role's actions
+on its target, and an offline policy replaces the topic's. Any other offline
+command fails harmlessly if its target exists.
+${UNCHECKED}
+${COMPILING}`,
   })
     .option("--commands", "print the changes as pulsar-admin commands")
     .addOption(

@@ -253,7 +253,7 @@ onEachBroker("the admin client", (behaviour, { serviceUrl, directUrl = serviceUr
 
   behaviour("compacts a topic", async (context) => {
     const { admin, connect, topic } = context;
-    // Otherwise a newer broker may take the topic to be empty: see docs/reference/brokers.md.
+    // Otherwise a newer broker may take the topic to be empty: see packages/conformance/pulsar-faults.md.
     await (await connect().subscribe({ topic, subscription: "s" })).getLastMessageId();
     await publish(context, topic, ["old", "new"]);
     expect(await admin.topics.compactionStatus(topic)).toMatchObject({ status: "NOT_RUN" });

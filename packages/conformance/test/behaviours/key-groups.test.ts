@@ -177,7 +177,7 @@ onEachBroker("key groups", (behaviour) => {
         getPublicKey: () => ({ key: pair.publicKey.export({ type: "spki", format: "pem" }).toString() }),
         getPrivateKey: () => ({ key: pair.privateKey.export({ type: "pkcs8", format: "pem" }).toString() }),
       };
-      // Otherwise a newer broker may take the topic to be empty: see docs/reference/brokers.md.
+      // Otherwise a newer broker may take the topic to be empty: see packages/conformance/pulsar-faults.md.
       await (await client.subscribe({ topic: topic.name, subscription: "keeper" })).getLastMessageId();
       const producer = await client.createProducer({
         topic,

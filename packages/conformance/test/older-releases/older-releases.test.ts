@@ -113,6 +113,8 @@ describe.concurrent.each(RELEASES)("a client of a simulated Pulsar $version", (r
 
   it("is listed in the docs", () => {
     const docs = readFileSync(new URL("../../../../docs/reference/brokers.md", import.meta.url), "utf8");
-    expect(docs).toContain(`| ${release.version} | ${release.protocolVersion} |`);
+    expect(/^For (.*), only the protocol is simulated/mu.exec(docs)?.[1]?.split(/, | and /u)).toContain(
+      release.version,
+    );
   });
 });
