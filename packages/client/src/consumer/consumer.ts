@@ -165,7 +165,8 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
 
   /**
    * Resolves with the next message. Concurrent calls are served in order. Rejects with TimeoutError, the signal's
-   * reason, AlreadyClosedError, NotAllowedError if a `messageListener` is set, or the consumer's failure.
+   * reason, AlreadyClosedError, NotAllowedError if a `messageListener` is set, or the consumer's failure. A loop that
+   * catches errors must exit on AlreadyClosedError, or it keeps a CPU core busy.
    */
   receive(options?: ReceiveOptions): Promise<Message<T>>;
 

@@ -188,6 +188,7 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
   readonly retryEnable?: boolean | undefined;
   /**
    * Called for every message. When set, `receive()`, `batchReceive()` and iteration are not allowed.
+   * The first call comes after `subscribe()` has resolved. With a backlog, the calls yield to the event loop every 20 ms.
    *
    * It must acknowledge the message. If it throws, the message is redelivered. The error goes to the `listenerError`
    * event, or else the `logger`, or else a process warning.
