@@ -7,7 +7,7 @@ import express from "express";
 import type { Pool, PoolClient } from "pg";
 import { transaction } from "./database.ts";
 import { ordersOf, queueUpdate } from "./order-state.ts";
-import { customerOf, signIn } from "./sign-in.ts";
+import { customerOf, requireShownCustomer, signIn } from "./sign-in.ts";
 import { type Order, orderValidator, updatesTopic } from "./topics.ts";
 
 /** Stores an order and its events, and returns the HTTP status. The caller chooses the id, so a retry adds nothing. */
@@ -34,13 +34,24 @@ export async function startApi(pool: Pool, client: PulsarClient): Promise<() => 
   const pulsar = createPulsar({ client });
   // Otherwise Express sends stack traces to callers.
   const app = express().set("env", "production");
-  app.post("/orders", express.json(), async (request, response) => {
+  app.post("/orders", requireShownCustomer, express.json(), async (request, response) => {
     const order = orderValidator.safeParse(request.body);
-    const customer = customerOf(request);
-    response.sendStatus(order.success ? await transaction(pool, (sql) => placeOrder(sql, order.data, customer)) : 400);
+    if (!order.success) {
+      const problems = order.error.issues.map(({ path, message }) => `${path.join(".") || "body"}: ${message}\n`);
+      response.status(400).type("text").send(problems.join(""));
+      return;
+    }
+    try {
+      response.sendStatus(await transaction(pool, (sql) => placeOrder(sql, order.data, customerOf(request))));
+    } catch (error) {
+      // The commit may have succeeded.
+      console.error(`order ${order.data.id} was not confirmed: ${String(error)}`);
+      response.status(500).type("text").send("Not confirmed. Try again with the same id.\n");
+    }
   });
   app.get(
     "/my/orders",
+    requireShownCustomer,
     pulsar.sse.shared({
       topic: updatesTopic,
       authorize: (request) => customerOf(request) !== undefined || { status: 401, reason: "Please sign in" },
@@ -55,7 +66,13 @@ export async function startApi(pool: Pool, client: PulsarClient): Promise<() => 
 
   const { HOST = "127.0.0.1", PORT = "3000" } = process.env;
   const server = app.listen(Number(PORT), HOST);
-  await once(server, "listening");
+  await once(server, "listening").catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== "EADDRINUSE") throw error;
+    console.error(
+      `Port ${PORT} is in use. Stop the process using it, or choose another port: PORT=${Number(PORT) + 1}`,
+    );
+    process.exit(1);
+  });
   const origin = `http://${HOST}:${(server.address() as AddressInfo).port}`;
   console.log(`accepting orders at ${origin}/orders`);
   console.log(`serving the page at ${origin}/`);

@@ -45,7 +45,8 @@ export function startRelay(pool: Pool, client: PulsarClient): () => Promise<void
       try {
         await run(table, await createProducer());
       } catch (error) {
-        console.error(`failed to relay the ${table}, retrying in 1 s: ${String(error)}`);
+        // The rows may have been published. Their consumers skip duplicates.
+        console.error(`retrying the unconfirmed rows of the ${table} in 1 s: ${String(error)}`);
         await sleep(1000);
       }
     }

@@ -1,7 +1,10 @@
 import { defineTopic, type ValueOf } from "@pulsewire/protocol/topics";
 import { z } from "zod";
 
-export const orderValidator = z.object({ id: z.string().regex(/^[\w-]{1,64}$/), cents: z.int32().positive() });
+export const orderValidator = z.object({
+  id: z.string("must be 1 to 64 characters from A-Z, a-z, 0-9, _ and -").regex(/^[\w-]{1,64}$/),
+  cents: z.int32("must be a whole number from 1 to 2147483647").positive(),
+});
 
 export const ordersTopic = defineTopic({ name: "placed-orders", validator: orderValidator, key: (order) => order.id });
 export type Order = ValueOf<typeof ordersTopic>;

@@ -1,6 +1,10 @@
 // @module-tag long
-import { expect, it } from "vitest";
-import { polling, postOrder, startScript } from "./processes.ts";
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { promisify } from "node:util";
+import { expect, it, onTestFinished } from "vitest";
+import { polling, postOrder, scriptPath, startScript } from "./processes.ts";
 
 it("bills repeated requests once on PGlite and the embedded broker", { timeout: 180_000 }, async () => {
   const demo = await startScript("dist/esm/demo.js", [], { PORT: "0" });
@@ -24,4 +28,16 @@ it("bills repeated requests once on PGlite and the embedded broker", { timeout: 
   await expect.poll(billed, polling).toContain("last");
   expect(await demo.stop("SIGINT")).toBe(0);
   expect(billed()).toEqual([...orders.map(({ id }) => id), "last"].sort());
+});
+
+it("reports a port conflict and suggests another port", { timeout: 180_000 }, async () => {
+  const server = createServer().listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  const demo = promisify(execFile)(process.execPath, [scriptPath("dist/esm/demo.js")], { env: { PORT: String(port) } });
+  await expect(demo).rejects.toMatchObject({
+    code: 1,
+    stderr: `Port ${port} is in use. Stop the process using it, or choose another port: PORT=${port + 1}\n`,
+  });
 });

@@ -65,7 +65,7 @@ it.skipIf(skipped !== "")(
       await page.getByText("Please sign in.").waitFor();
       await page.getByLabel("Name").fill(name);
       await page.getByRole("button", { name: "Sign in" }).click();
-      await page.getByRole("heading", { name, exact: true }).waitFor();
+      await page.getByRole("heading", { name: `Ordering as ${name}`, exact: true }).waitFor();
       expect(await page.locator("img").count()).toBe(0);
     }
     await placeInPage(ada, "ada-form", "Placed.");
@@ -77,7 +77,7 @@ it.skipIf(skipped !== "")(
     const beforeBilling = await listOf(ada);
     expect(beforeBilling).toEqual(["ada-1: 1 cents, placed", "ada-form: 500 cents, placed"]);
     await ada.setOffline(true);
-    await ada.page.getByText("Connecting…").waitFor();
+    await ada.page.getByText("Disconnected.").waitFor();
     const billing = await Promise.all([start("billing"), start("billing")]);
     await placeOrders();
     await allBilled();

@@ -46,10 +46,14 @@ export async function startProcess(
   };
 }
 
-/** Starts a script, given its path from this app's folder. It sees only `env`, so it cannot reach a developer's servers. */
+/** Resolves a path from this app's folder. */
+export function scriptPath(path: string): string {
+  return fileURLToPath(new URL(`../${path}`, import.meta.url));
+}
+
+/** Starts a script. It sees only `env`, so it cannot reach a developer's servers. */
 export function startScript(path: string, args: string[], env: NodeJS.ProcessEnv, cwd?: string): Promise<Running> {
-  const script = fileURLToPath(new URL(`../${path}`, import.meta.url));
-  return startProcess(process.execPath, [script, ...args], /\bready\b/i, { env, cwd });
+  return startProcess(process.execPath, [scriptPath(path), ...args], /\bready\b/i, { env, cwd });
 }
 
 /** Starts a process that can be replaced. Its output includes that of its predecessors, newest first. */
