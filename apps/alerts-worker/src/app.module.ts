@@ -1,11 +1,10 @@
 import { Module } from "@nestjs/common";
 import { PulsarAdmin } from "@pulsewire/admin";
-import { sharedTopics } from "@pulsewire/messages";
+import { alertsWorker, sharedTopics } from "@pulsewire/messages";
 import { PulsarModule } from "@pulsewire/nestjs";
 import { PulsarAdminModule } from "@pulsewire/nestjs/admin";
 import { Alerts } from "./alerts.ts";
 import { admin, client } from "./settings.ts";
-import { subscription } from "./subscription.ts";
 import { TelemetryController } from "./telemetry.controller.ts";
 
 @Module({
@@ -16,7 +15,7 @@ import { TelemetryController } from "./telemetry.controller.ts";
       useFactory: (admin?: PulsarAdmin) => ({
         client,
         // Creates the handlers' topics and subscriptions, and their retry, dead letter and control topics.
-        server: { subscription, declareTopics: admin && { admin } },
+        server: { subscription: alertsWorker, declareTopics: admin && { admin } },
       }),
     }),
   ],

@@ -1,10 +1,16 @@
 import { Controller, Inject } from "@nestjs/common";
-import { Ctx, Payload } from "@nestjs/microservices";
-import { type Measurement, type Summary, summaryRequest, telemetryTopic } from "@pulsewire/messages";
-import { type PulsarContext, PulsarEvent, PulsarRequest } from "@pulsewire/nestjs";
+import { Payload } from "@nestjs/microservices";
+import { Schema } from "@pulsewire/client";
+import {
+  deadTelemetryTopic,
+  type Measurement,
+  type Summary,
+  summaryRequest,
+  telemetryTopic,
+} from "@pulsewire/messages";
+import { PulsarEvent, PulsarRequest } from "@pulsewire/nestjs";
 import { Alerts } from "./alerts.ts";
 import { AnomalyDetector } from "./anomaly-detector.ts";
-import { subscription } from "./subscription.ts";
 
 @Controller()
 export class TelemetryController {
@@ -30,11 +36,13 @@ export class TelemetryController {
     this.#measurements += 1;
   }
 
-  /** Uses a plain name, because the definition would reject the invalid measurements that end up here. */
-  @PulsarEvent(`${telemetryTopic.name}-${subscription}-DLQ`)
-  async onDeadLetter(@Ctx() context: PulsarContext): Promise<void> {
-    const reason = context.getProperty("pw-reason") ?? "too many failed attempts";
-    await this.#alerts.raise({ host: "telemetry", text: `A message was dead-lettered: ${reason}`, at: Date.now() });
+  @PulsarEvent(deadTelemetryTopic, {
+    // A dead letter may not be JSON, which is the default.
+    schema: Schema.bytes,
+    // The worker's subscription keeps the dead letters for a replay, so don't acknowledge them there.
+    subscription: "dead-letter-count",
+  })
+  onDeadLetter(): void {
     this.#deadLetters += 1;
   }
 

@@ -4,3 +4,8 @@ export function element<T extends HTMLElement>(id: string, kind: new () => T): T
   if (found instanceof kind) return found;
   throw new Error(`the page has no ${kind.name} with the id ${id}`);
 }
+
+/** Sets an element's text only if it has changed, because screen readers announce every write to a status. */
+export function showText(target: HTMLElement, text: string): void {
+  if (target.textContent !== text) target.textContent = text;
+}

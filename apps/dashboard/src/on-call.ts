@@ -1,10 +1,11 @@
-import { type Alert, alertsTopic, deadAlertsTopic, onCall } from "@pulsewire/messages";
+import { type Alert, alertsTopic, deadAlertsTopic, maxRedeliverCount, onCall } from "@pulsewire/messages";
 import type { Message, PulsarWebSocketClient } from "@pulsewire/websocket";
-import { createAlertCard } from "./alert-card.ts";
-import { element } from "./element.ts";
+import { readAlert, renderCard } from "./card.ts";
+import { guardClicks } from "./click-guard.ts";
+import { element, showText } from "./element.ts";
+import { watchConnection } from "./status.ts";
 
-/** Redeliveries before an alert is dead-lettered. */
-const maxRedeliverCount = 2;
+const maxShown = 20;
 
 /** Shows pending alerts to acknowledge or reject. Alerts are distributed across all open dashboards. */
 export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
@@ -12,16 +13,28 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
     topic: alertsTopic,
     subscription: onCall,
     subscriptionType: "Shared",
-    // Limits how many alerts are shown. The rest stay on the broker for other consumers.
-    receiverQueueSize: 20,
+    // Delivery stops at this many unacknowledged messages.
+    receiverQueueSize: maxShown,
     negativeAckRedeliveryDelayMs: 1000,
     deadLetterPolicy: { maxRedeliverCount, deadLetterTopic: deadAlertsTopic.name },
   });
   const list = element("on-call", HTMLUListElement);
+  const note = element("on-call-note", HTMLParagraphElement);
   const result = element("on-call-result", HTMLParagraphElement);
-  // After a disconnect the broker redelivers these messages, possibly to another consumer.
+  const pauseClicks = guardClicks(list);
+  const onListChange = (): void => {
+    pauseClicks();
+    const isConnected = consumer.state === "ready";
+    showText(note, isConnected ? describeList(list.childElementCount) : "Disconnected. Alerts may be pending.");
+  };
+
+  onListChange();
+  watchConnection(consumer);
   consumer.on("stateChange", ({ state }) => {
-    if (state === "reconnecting") list.replaceChildren();
+    // After a disconnect the broker redelivers these messages, possibly to another consumer.
+    if (state !== "ready") list.replaceChildren();
+    result.textContent = "";
+    onListChange();
   });
 
   const acknowledge = (message: Message<Alert>): string => {
@@ -32,13 +45,13 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
     consumer.negativeAcknowledge(message);
     return message.redeliveryCount < maxRedeliverCount
       ? "Rejected. It will be redelivered."
-      : "Rejected and dead-lettered.";
+      : "Rejected. It will be dead-lettered.";
   };
 
   for await (const message of consumer) {
     // The card may already exist: unacknowledged messages are redelivered after a broker outage.
     document.getElementById(message.messageId)?.remove();
-    const card = createAlertCard(message);
+    const card = renderCard(readAlert(message));
     card.id = message.messageId;
     const actions = document.createElement("p");
     actions.className = "actions";
@@ -49,16 +62,24 @@ export async function showOnCall(client: PulsarWebSocketClient): Promise<void> {
       button.addEventListener("click", () => {
         result.textContent = act(message);
         removeCard(card);
+        onListChange();
       });
       actions.append(button);
     }
     if (message.redeliveryCount > 0) actions.append(`${ordinals[message.redeliveryCount] ?? "last"} delivery`);
     card.append(actions);
     list.prepend(card);
+    onListChange();
   }
 }
 
 const ordinals = ["first", "second", "third"];
+
+function describeList(count: number): string {
+  if (count === 0) return "Nothing to do on this page.";
+  if (count >= maxShown) return `Showing ${count} alerts, the limit of a page. More may be pending.`;
+  return `${count} ${count === 1 ? "alert" : "alerts"} on this page.`;
+}
 
 /** Removes a card and moves keyboard focus to the next one. */
 function removeCard(card: HTMLLIElement): void {

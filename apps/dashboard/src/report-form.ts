@@ -10,19 +10,25 @@ export function showReportForm(client: PulsarWebSocketClient): void {
   let producer: Producer<Alert> | undefined;
   let isPublishing = false;
 
-  const publish = async (): Promise<void> => {
-    const alert = { host: host.value, text: text.value, at: Date.now() };
-    result.textContent = "Publishing";
+  /** Returns the outcome, as a sentence for the user. */
+  const publish = async (): Promise<string> => {
+    const typed = text.value;
+    const alert = { host: host.value.trim(), text: typed.trim(), at: Date.now() };
     try {
       // A failed producer never recovers, so replace it.
       if (producer === undefined || producer.state === "failed") {
         producer = await client.createProducer({ topic: alertsTopic });
       }
-      const messageId = await producer.send({ value: alert, eventTime: alert.at });
-      result.textContent = `Published as ${messageId}.`;
-      if (text.value === alert.text) text.value = "";
     } catch (error) {
-      result.textContent = `Failed to publish: ${(error as Error).message}`;
+      return `Not published: ${(error as Error).message}`;
+    }
+    try {
+      const messageId = await producer.send({ value: alert, eventTime: alert.at });
+      if (text.value === typed) text.value = "";
+      return `Published as ${messageId}.`;
+    } catch (error) {
+      // Only the receipt may have been lost.
+      return `Not confirmed. The alert may have been published: ${(error as Error).message}`;
     }
   };
   element("report", HTMLFormElement).addEventListener("submit", (event) => {
@@ -30,7 +36,9 @@ export function showReportForm(client: PulsarWebSocketClient): void {
     // A send stays pending while the broker is down. Ignore further clicks to avoid duplicates.
     if (isPublishing) return;
     isPublishing = true;
-    void publish().finally(() => {
+    result.textContent = "Publishing";
+    void publish().then((outcome) => {
+      result.textContent = outcome;
       isPublishing = false;
     });
   });

@@ -5,14 +5,16 @@ import { element } from "./element.ts";
 export function showSummary(): void {
   const paragraph = element("summary", HTMLParagraphElement);
   const show = async (): Promise<void> => {
-    const response = await fetch("/api/summary");
-    if (!response.ok) return;
-    const { measurements, alerts } = (await response.json()) as Summary;
-    const raised = `${alerts.toLocaleString()} ${alerts === 1 ? "alert" : "alerts"}`;
-    paragraph.textContent = `The worker has checked ${measurements.toLocaleString()} measurements and raised ${raised}`;
+    paragraph.textContent = await fetchSummary().catch(() => "No reply from the worker");
   };
-  // Ignore failures: the next poll retries.
-  const tryToShow = (): void => void show().catch(() => undefined);
-  setInterval(tryToShow, 2000);
-  tryToShow();
+  setInterval(() => void show(), 2000);
+  void show();
+}
+
+async function fetchSummary(): Promise<string> {
+  const response = await fetch("/api/summary");
+  if (!response.ok) throw new Error(`status ${response.status}`);
+  const { measurements, alerts } = (await response.json()) as Summary;
+  const raised = `${alerts.toLocaleString()} ${alerts === 1 ? "alert" : "alerts"}`;
+  return `The worker has checked ${measurements.toLocaleString()} measurements and raised ${raised}`;
 }

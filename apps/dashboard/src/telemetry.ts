@@ -4,10 +4,11 @@ import { readAlertTimes } from "./alert-times.ts";
 import { Charts } from "./charts.ts";
 import { element } from "./element.ts";
 import { readTelemetry } from "./read-telemetry.ts";
+import { showStatus } from "./status.ts";
 import { Timeline } from "./timeline.ts";
 import { live, liveMs, replay, type View } from "./view.ts";
 
-/** After this long without a measurement, the broker, agent or gateway is probably down. */
+/** After this long without a measurement, the broker or the agent is probably down. */
 const silenceMs = 4000;
 
 /** Shows live telemetry, or replays it from a time the user picks. */
@@ -53,7 +54,7 @@ export async function showTelemetry(client: PulsarWebSocketClient): Promise<void
     timeline.pruneBefore(range.from);
     charts.draw(timeline, range, alertTimes);
     const isSilent = now - latest > silenceMs;
-    showState(isSilent ? "waiting" : range.until < range.to ? "replaying" : "live");
+    showStatus(isSilent ? "waiting" : range.until < range.to ? "replaying" : "live");
   };
 
   replayFrom.value = toLocalText(Date.now() - 15 * 60_000);
@@ -74,16 +75,6 @@ export async function showTelemetry(client: PulsarWebSocketClient): Promise<void
   });
   setInterval(draw, 200);
   await read(Date.now() - liveMs, live);
-}
-
-const states = { live: "Live", replaying: "Replaying", waiting: "Waiting for data" };
-
-function showState(state: keyof typeof states): void {
-  const status = element("status", HTMLParagraphElement);
-  // Screen readers announce every write, so skip it if nothing changed.
-  if (status.dataset["state"] === state) return;
-  status.dataset["state"] = state;
-  status.textContent = states[state];
 }
 
 /** Formats a time in the user's time zone for a `datetime-local` input. */

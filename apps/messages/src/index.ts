@@ -3,8 +3,11 @@ export type { ReaderStart } from "./reader-start.ts";
 export {
   type Alert,
   alertsTopic,
+  alertsWorker,
   deadAlertsTopic,
+  deadTelemetryTopic,
   type Measurement,
+  maxRedeliverCount,
   onCall,
   type Summary,
   sharedTopics,

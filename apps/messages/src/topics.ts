@@ -13,6 +13,12 @@ export const telemetryTopic = defineTopic({
 });
 export type Measurement = ValueOf<typeof telemetryTopic>;
 
+/** Subscription of the alerts worker. Its instances share the load. */
+export const alertsWorker = "alerts-worker";
+
+/** Dead letter topic of that subscription. It has no definition, because it holds the invalid measurements too. */
+export const deadTelemetryTopic = `${telemetryTopic.name}-${alertsWorker}-DLQ`;
+
 /** Alerts from the worker and from users. `host` is the affected host or location. */
 export const alertsTopic = defineTopic({
   name: "persistent://public/default/alerts",
@@ -23,6 +29,9 @@ export type Alert = ValueOf<typeof alertsTopic>;
 
 /** Shared subscription of the on-call team. Each alert goes to one member at a time until it is acknowledged. */
 export const onCall = "on-call";
+
+/** Redeliveries of a rejected alert before it is dead-lettered. */
+export const maxRedeliverCount = 2;
 
 /** Dead letter topic for alerts that were rejected too many times. */
 export const deadAlertsTopic = alertsTopic.named(`${alertsTopic.name}-${onCall}-DLQ`);
@@ -38,6 +47,7 @@ export type Summary = ReplyOf<typeof summaryRequest>;
 /** The topics that several apps use, for `admin.declareTopics()`. The worker and the gateway declare their own. */
 export const sharedTopics = [
   { topic: telemetryTopic, partitions: 3 },
+  { topic: deadTelemetryTopic, subscriptions: [alertsWorker] },
   // The subscriptions keep alerts while no dashboard is open.
   { topic: alertsTopic, subscriptions: [onCall] },
   { topic: deadAlertsTopic, subscriptions: [onCall] },

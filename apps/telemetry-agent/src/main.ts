@@ -22,7 +22,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => stop.abort(
 
 function publish(measurement: Measurement): void {
   producer.send({ value: measurement, eventTime: measurement.at }).catch((error: unknown) => {
-    if (!stop.signal.aborted) console.error("failed to publish:", error);
+    if (!stop.signal.aborted) console.error("a measurement was not confirmed:", error);
   });
 }
 
@@ -36,5 +36,8 @@ try {
 
 // Waits for pending sends.
 await client.close({ timeoutMs: 2000 });
+// A send without a receipt may still have been stored.
 const { totalMsgsSent, totalSendFailed } = producer.statistics();
-console.log(`${totalMsgsSent} measurements published${totalSendFailed === 0 ? "" : `, ${totalSendFailed} lost`}`);
+console.log(
+  `${totalMsgsSent} measurements published${totalSendFailed === 0 ? "" : `, ${totalSendFailed} not confirmed`}`,
+);

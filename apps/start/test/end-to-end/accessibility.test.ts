@@ -4,7 +4,7 @@ import { reservePort } from "@pulsewire/apache-pulsar";
 import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
 import type { AxeResults } from "axe-core";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Program } from "./program.ts";
 import { type RestartableBroker, startEmbeddedBroker } from "./restartable-broker.ts";
 
@@ -88,6 +88,7 @@ describe.skipIf(skipped !== "")(`dashboard accessibility${skipped}`, () => {
     /** Presses Tab until the element has focus. */
     const tabTo = async (target: Locator): Promise<void> => {
       await target.waitFor();
+      await vi.waitUntil(() => target.isEnabled(), 60_000);
       for (let presses = 0; presses < 200; presses++) {
         if (await target.evaluate((element) => element === element.ownerDocument.activeElement)) return;
         await page.keyboard.press("Tab");

@@ -3,10 +3,10 @@ import { hostname } from "node:os";
 import { PulsarAdmin } from "@pulsewire/admin";
 import { reservePort } from "@pulsewire/apache-pulsar";
 import { PulsarClient } from "@pulsewire/client";
-import { alertsTopic, onCall, telemetryTopic } from "@pulsewire/messages";
+import { alertsTopic, alertsWorker, deadTelemetryTopic, onCall, telemetryTopic } from "@pulsewire/messages";
 import { openBrowser, skipNote } from "@pulsewire/package-check/chromium";
 import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { countMeasurements } from "./count-measurements.ts";
 import { Program } from "./program.ts";
 import type { RestartableBroker } from "./restartable-broker.ts";
@@ -37,6 +37,7 @@ export function describePage(
     let apps: Program;
     let browser: Browser;
     let page: Page;
+    let url: string;
     let consoleOutput = "";
 
     beforeAll(async () => {
@@ -45,7 +46,7 @@ export function describePage(
       await storeReleasedData(broker, "old-host");
       const { serviceUrl: PULSAR_SERVICE_URL, adminUrl: PULSAR_ADMIN_URL } = broker;
       apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: String(await reservePort()) });
-      const url = await apps.waitForOutput(/http:\/\/localhost:\d+/u);
+      url = await apps.waitForOutput(/http:\/\/localhost:\d+/u);
       page = await browser.newPage({ locale: "en-GB", reducedMotion: "reduce" });
       page.setDefaultTimeout(polling.timeout);
       page.on("console", (message) => {
@@ -66,6 +67,16 @@ export function describePage(
       await page.getByLabel("What").fill(text);
       await click("Publish");
       await page.getByText("Published as").waitFor();
+    };
+    const post = async (text: string): Promise<number> => {
+      const headers = { "Content-Type": "application/json" };
+      const body = JSON.stringify({ host: "test", text });
+      return (await fetch(`${url}/api/alerts`, { method: "POST", headers, body })).status;
+    };
+    const publishBytes = async (topic: string, ...payloads: string[]): Promise<void> => {
+      await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
+      const producer = await client.createProducer({ topic });
+      for (const payload of payloads) await producer.send({ value: Buffer.from(payload) });
     };
     /** E.g. `CPU since 09:41:07: now 12 % and 0.3 %`. */
     const cpu = async (): Promise<string> =>
@@ -119,13 +130,82 @@ export function describePage(
       }, polling);
     });
 
-    it("dead-letters an alert after three rejections", async () => {
+    it.each<[string, (button: Locator) => Promise<unknown>]>([
+      ["a double-click", (button) => button.dblclick()],
+      [
+        "a slow double-click",
+        async (button) => {
+          await button.click();
+          await page.locator("#on-call li").first().getByText("Acknowledge").click({ trial: true });
+          await page.mouse.down({ clickCount: 2 });
+          await page.mouse.up({ clickCount: 2 });
+        },
+      ],
+      // Touch screens and keyboards don't count clicks. One script presses twice, so that no timer runs in between.
+      [
+        "a second press",
+        (button) =>
+          button.evaluate((first: HTMLElement) => {
+            first.click();
+            (first.ownerDocument.activeElement as HTMLElement).click();
+          }),
+      ],
+      [
+        "a held Enter key",
+        async (button) => {
+          await button.focus();
+          await page.keyboard.down("Enter");
+          await page.locator("#on-call li").first().getByText("Acknowledge").click({ trial: true });
+          await page.keyboard.down("Enter");
+          await page.keyboard.up("Enter");
+        },
+      ],
+    ])("acknowledges one alert on %s", async (_, press) => {
+      for (const text of ["Lower", "Upper"]) await post(text);
+      const button = card("on-call", "Upper").getByText("Acknowledge");
+      await button.click({ trial: true });
+      await press(button);
+      expect(
+        await card("on-call", /Lower|Upper/u)
+          .locator('[data-field="text"]')
+          .allTextContents(),
+      ).toEqual(["Lower"]);
+      await card("on-call", "Lower").getByText("Acknowledge").click();
+    });
+
+    it("refuses a blank report in the form and in the API", async () => {
+      for (const field of [page.getByLabel("Where"), page.getByLabel("What")]) {
+        await field.fill("  ");
+        expect(await field.evaluate((input) => input.matches(":invalid"))).toBe(true);
+        await field.fill("Here");
+      }
+      expect(await post("  ")).toBe(422);
+    });
+
+    it("says that a publish is not confirmed if it times out after it was stored", async () => {
+      const other = await browser.newPage();
+      onTestFinished(() => other.close());
+      await other.clock.install();
+      // This page takes no alerts, and gets no receipts.
+      await other.routeWebSocket(/\/consumer\//u, () => {});
+      await other.routeWebSocket(/\/producer\//u, (socket) => socket.connectToServer().onMessage(() => {}));
+      await other.goto(url);
+      await other.getByLabel("What").fill("The receipt is lost");
+      await other.getByRole("button", { name: "Publish" }).click();
+      await card("on-call", "The receipt is lost").getByText("Acknowledge").click();
+      await other.clock.fastForward(30_000);
+      await expect
+        .poll(() => other.locator("#report-result").textContent(), polling)
+        .toMatch(/^Not confirmed.*timed out/u);
+    });
+
+    it("dead-letters an alert after three rejections, and shows the cause", async () => {
       await report("The printer is on fire");
       const rejected = card("on-call", "The printer is on fire");
       for (const time of ["", "second delivery", "third delivery"]) {
         await rejected.filter({ hasText: time }).getByText("Reject").click();
       }
-      await card("dead-letters", "The printer is on fire").waitFor();
+      await card("dead-letters", /The printer is on fire\s*Rejected 3 times/u).waitFor();
       expect(await rejected.count()).toBe(0);
     });
 
@@ -145,19 +225,37 @@ export function describePage(
       expect(Math.min(...spare)).toBeGreaterThanOrEqual(0);
     });
 
-    it("raises an alert for an invalid measurement", async () => {
-      await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-      const producer = await client.createProducer({ topic: telemetryTopic.name });
-      await producer.send({ value: Buffer.from("{}") });
-      await card("on-call", /dead-lettered: .*host.*expected string/u)
-        .getByText("Acknowledge")
-        .click();
+    it.each([
+      ["bytes that are not JSON", "<b>warm</b>", /invalid JSON/u],
+      ["an invalid measurement", '{"metric":"cpu"}', /host.*expected string/u],
+    ])("lists %s under Dead letters, with the cause", async (_, payload, cause) => {
+      await publishBytes(telemetryTopic.name, payload);
+      expect(await card("dead-letters", payload).locator(".cause").textContent()).toMatch(cause);
+      expect(await card("on-call", cause).count()).toBe(0);
+    });
+
+    it("counts both in the worker, and keeps them for a replay", async () => {
+      const summary = async (): Promise<unknown> => (await fetch(`${url}/api/summary`)).json();
+      await expect.poll(summary, polling).toMatchObject({ deadLetters: 2 });
+      await using admin = new PulsarAdmin({ serviceUrl: broker.adminUrl });
+      const { subscriptions } = await admin.topics.getStats(deadTelemetryTopic);
+      expect(subscriptions[alertsWorker]).toMatchObject({ msgBacklog: 2, consumers: [] });
+    });
+
+    it("shows the newest dead letters of both topics after a reload, and says that the list is cut", async () => {
+      await publishBytes(telemetryTopic.name, "a", "b", "c");
+      const note = page.getByText("Showing the newest 5 of 6.");
+      await note.waitFor();
+      await page.reload();
+      await note.waitFor();
+      expect(await page.locator('#dead-letters [data-field="host"]').allTextContents()).toEqual(
+        Array(5).fill("Measurement"),
+      );
+      await page.locator("#host").selectOption(hostname());
     });
 
     it("lets the user acknowledge an invalid alert", async () => {
-      await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
-      const producer = await client.createProducer({ topic: alertsTopic.name });
-      await producer.send({ value: Buffer.from('{"text":404}') });
+      await publishBytes(alertsTopic.name, '{"text":404}');
       await card("on-call", "Invalid alert").getByText("Acknowledge").click();
     });
 
@@ -218,12 +316,32 @@ export function describePage(
       await card("on-call", "The page is back").getByText("Acknowledge").click();
     });
 
+    it("says that dashboards share the alerts, and that a full list is cut", async () => {
+      for (let index = 0; index < 21; index++) await post(`Alert ${index}`);
+      await page.getByText("Showing 20 alerts, the limit of a page. More may be pending.").waitFor();
+      expect(await page.getByRole("region", { name: "On call" }).textContent()).toContain(
+        "dashboards share the alerts",
+      );
+    });
+
     it("exits on Ctrl-C without losing messages", async () => {
       const { code, output } = await apps.stop();
       expect(code).toBe(0);
       const published = Number(/(\d+) measurements published/u.exec(output)?.[1]);
       expect(published).toBeGreaterThan(0);
       expect(await countMeasurements(broker.serviceUrl)).toBe(published);
+    });
+
+    it("says that the page is disconnected while the apps are stopped, and then shows the pending alerts again", async () => {
+      const states = () => page.locator("#status, #on-call-note, #dead-letters-note").allTextContents();
+      await expect.poll(states, polling).toEqual(Array(3).fill(expect.stringMatching(/^Disconnected/u)));
+      expect(await page.locator("#on-call li").count()).toBe(0);
+
+      const { serviceUrl: PULSAR_SERVICE_URL, adminUrl: PULSAR_ADMIN_URL } = broker;
+      apps = Program.start({ PULSAR_SERVICE_URL, PULSAR_ADMIN_URL, PORT: new URL(url).port });
+      await expect
+        .poll(states, polling)
+        .toEqual(["Live", expect.stringContaining("20 alerts"), "Showing the newest 5 of 6."]);
     });
   });
 }

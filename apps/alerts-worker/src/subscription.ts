@@ -1,2 +1,0 @@
-/** Workers with the same subscription share the load. */
-export const subscription = "alerts-worker";
