@@ -24,7 +24,7 @@ const ACK_TIMEOUTS = "reference/workers.md#ack-timeouts";
 const TIMEOUTS = "reference/delivery.md#timeouts-and-errors";
 const BATCHES = "reference/delivery.md#partly-acknowledged-batches";
 const CHUNKS = "reference/delivery.md#chunked-messages";
-const BREAKER = "reference/workers.md#attempts";
+const BREAKER = "reference/workers.md#circuit-breaker";
 const CRASHES = "reference/workers.md#which-crashes-count";
 
 /** Every exception that the models make to a guarantee. To add one, document the limit and write an example. */
@@ -68,7 +68,7 @@ export const ALLOWANCES = {
   deadLetterRefused: allowance("repeat", RETRIES),
   refusedCopyMovesEntry: allowance("repeat", RETRIES),
   splitBatchStays: allowance("repeat", BATCHES),
-  closeTimesOut: allowance("repeat", "workers.md#pause-and-close"),
+  closeTimesOut: allowance("repeat", "reference/workers.md#closing"),
   closeWhilePaused: allowance("repeat", "reference/workers.md#closing"),
   closeLeavesLateRetry: allowance("repeat", "reference/workers.md#closing"),
   closeLeavesLastAttempt: allowance("repeat", RESTART_REPEATS),
@@ -96,7 +96,7 @@ export const ALLOWANCES = {
   keyMovedBetweenChunks: allowance("wait", CHUNKS),
   keyGroupMoves: allowance("wait", "reference/topics.md#slow-and-failing-keys"),
   lastAttemptWaitsForCalls: allowance("wait", BREAKER),
-  suspectRunsAlone: allowance("wait", "reference/workers.md#finding-the-message"),
+  suspectRunsAlone: allowance("wait", "reference/workers.md#crashes"),
   probeHasNoAckTimeout: allowance("wait", BREAKER),
   earlierCallReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
   refusalReplacesAckTimeout: allowance("wait", ACK_TIMEOUTS),
