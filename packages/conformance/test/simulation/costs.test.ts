@@ -4,7 +4,7 @@ import { runRows } from "./run-rows.ts";
 
 // Each row has the commands of the first 135 seconds, of the next hour, and of the close. CONNECT counts connections:
 // one for the topics, and one for lookups. Each gets 120 PINGs an hour, but the second closes once lookups have ended.
-// A change in the idle hour must also go into docs/reference/cluster.md.
+// A change in the idle hour must also go into "Requests of an idle service" in bench/client/README.md.
 
 const PRODUCER: Costs = [
   "CONNECT 2, GET_SCHEMA 1, LOOKUP 1, PARTITIONED_METADATA 1, PING 6, PRODUCER 1",

@@ -41,6 +41,9 @@ export interface IdempotencyOptions {
   /**
    * A request is a retry if it has the same scope, key, method, URL and body. Nothing else is compared. A retry builds no
    * message, so `respond` and `location` must not rely on what `body` has done.
+   *
+   * For an upload, or a body that no parser has read, the message's payload stands in for the body. It must then have no
+   * generated values.
    */
   readonly match: "request";
   /**

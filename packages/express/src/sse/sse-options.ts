@@ -109,7 +109,8 @@ type ChannelNames = string | readonly string[];
 export interface SseChannels<Received = Message<Uint8Array>> {
   /**
    * Returns a message's channels, or undefined for none. It runs once for all pages, and must not be async. If it throws
-   * or returns anything else, the server prints that, and every page gets a gap in place of the message.
+   * or returns anything else, the server prints that, and every page gets a gap in place of the message. While such
+   * messages keep coming, the pause between those gaps doubles from 1 to 30 seconds.
    *
    * If the definition rejects a value and `ofKey` gives no channel, `value` is the stored JSON, not validated. The
    * channels that it returns then get a gap or a snapshot, and never the message.

@@ -48,7 +48,8 @@ const EXCEPTIONS: Readonly<Record<number, typeof BadRequestException>> = {
  * that is labelled as a form a 415. On Express, an empty JSON body counts as `{}`. A request without input needs no pipe.
  *
  * `publishTo()` and `requestFrom()` validate the result again, so the validator must accept its own output. If it would
- * change a `Date` of its own, as a fallback does, the pipe responds with 422 and logs the fault.
+ * change a `Date` of its own, as a fallback does, the pipe responds with 422 and logs the fault. Use `z.date()` or
+ * `z.coerce.date()` instead of transforming a string.
  */
 export class PulsarBodyPipe<Value = unknown> implements PipeTransform<unknown, Promise<Value>> {
   readonly #name: string;

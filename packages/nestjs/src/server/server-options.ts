@@ -23,7 +23,12 @@ export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptio
    * if a name matches no handler.
    */
   readonly handlers?: Readonly<Record<string, PulsarHandlerConfig | undefined>> | undefined;
-  /** Milliseconds to wait for running handlers on shutdown. Default 10 000, minimum 0. */
+  /**
+   * Milliseconds to wait for running handlers on shutdown. Default 10 000, minimum 0.
+   *
+   * While a slow call finishes, new stored requests go back to the broker, which counts as an attempt. The next instance
+   * always calls the handler, but may have no retries left.
+   */
   readonly drainTimeoutMs?: number | undefined;
   /**
    * How `listen()` behaves while the broker is unreachable. With `fail`, the default, it rejects after the client's
@@ -37,6 +42,9 @@ export interface PulsarServerOptions<Topic = string> extends PulsarConsumerOptio
    * With false, each request handler also reads the non-persistent topic of its name, for callers with the same setting.
    * Those requests and their replies never reach a disk. Events stay stored. A caller that still stores its requests
    * gets its reply, and the server warns. A definition's own setting takes precedence. Default true.
+   *
+   * Retries and paused requests then wait in their instance, so `retry.mode`, `deadLetter`, `maxCrashes` and `shareWork`
+   * don't apply. A closing instance answers the requests that it has received until `drainTimeoutMs`.
    */
   readonly storeRequests?: boolean | undefined;
   /** Maximum replies per request awaiting a receipt. A stream that exceeds it fails. Default 10 000, minimum 1. */

@@ -32,6 +32,9 @@ export interface ProducerOptions<T = Uint8Array, Name = string> {
   /**
    * Time before `send()` rejects with TimeoutError, including time spent blocked or reconnecting. All other pending
    * sends then reject too. Default 30 000; 0 disables it.
+   *
+   * The link must carry 16 KiB for each producer, and your largest message in base64, well within this time. Set a short
+   * deadline here, because on a narrow link a much shorter signal can abort every message.
    */
   readonly sendTimeoutMs?: number | undefined;
   /** Whether the service batches messages. Default false. Refused if the topic's definition has a key. */
