@@ -12,6 +12,9 @@ export interface ProducerMessage<T> {
   /**
    * Overrides the producer's schema, possibly with another type or version. It is registered with the topic on first
    * use, which delays this and later messages. If the schema has a `load` method, await it first.
+   *
+   * It is registered again after each reconnect. If the broker refuses it, the send rejects with
+   * IncompatibleSchemaError.
    */
   readonly schema?: Schema<T> | undefined;
   /** Used for partition routing, compaction and, unless `orderingKey` is set, Key_Shared ordering. */

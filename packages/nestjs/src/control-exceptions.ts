@@ -25,6 +25,13 @@ export class PulsarRetriableException extends ControlException {
 /**
  * Throw to pause the message's topic on this instance, and then run the message again. Uses no attempt. If a request
  * cannot wait that long, its caller gets this error at once, and nothing is paused.
+ *
+ * The rules of `RateLimitedError` apply, but a request's caller can see this exception's reason. With either error:
+ *
+ * - If an event has several handlers, all of them pause. The attempt does not count, even if another one has failed.
+ * - With `ackMode: "manual"`, the message runs again unless it is already settled.
+ * - With `transactional`, the transaction is aborted before the pause.
+ * - With `atMostOnce`, a request's caller always gets the error at once.
  */
 export class PulsarRateLimitedException extends ControlException {
   /** @param delayMs the pause, which is kept between 100 ms and an hour. 5 seconds if missing, NaN, 0 or negative. */

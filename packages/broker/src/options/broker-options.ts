@@ -89,6 +89,8 @@ export interface BrokerOptions {
    * After a crash, the next broker takes over the `lock` file. Except on Linux, the lock also holds a port on
    * 127.0.0.1, which shows that its owner is alive. The lock does not keep out a broker in another container or on
    * another machine. It can also fail if three or more brokers start at the same moment after a crash.
+   *
+   * Recovery truncates only a torn write at the end of the log. Any other damage fails with `STORAGE_CORRUPT`.
    */
   readonly dataDir?: string | undefined;
   /**

@@ -64,7 +64,13 @@ export interface ClientSettings extends ProxyOptions {
   readonly operationTimeoutMs?: number | undefined;
   /** Timeout for a lookup, including redirects. Defaults to `operationTimeoutMs`, minimum 1. */
   readonly lookupTimeoutMs?: number | undefined;
-  /** Timeout for connecting, including the handshake. Default 10,000, minimum 1. */
+  /**
+   * Timeout for connecting, including the handshake. Default 10,000, minimum 1.
+   *
+   * If a host name has several addresses, each gets 2 seconds before the next is tried. That also applies to OAuth 2.0,
+   * the admin client and the WebSocket client. In Node, `followEvents()` and the WebSocket client's connection to an
+   * HTTP proxy keep Node's shorter default, which `--network-family-autoselection-attempt-timeout=2000` raises.
+   */
   readonly connectionTimeoutMs?: number | undefined;
   /**
    * Interval between PINGs. The connection closes if the peer is silent for one more interval. Default 30,000, minimum
@@ -134,6 +140,10 @@ export interface ClientSettings extends ProxyOptions {
   /**
    * Checks whether the broker has left a quiet consumer on an unloaded topic, where it would receive nothing. Each check
    * briefly counts against the topic's limits on consumers and subscriptions. Default true.
+   *
+   * The check uses the subscription `<subscription>-temporary-check`. If one instance closes it just as another
+   * subscribes, the broker logs a harmless `SubscriptionFencedException`. A Pulsewire consumer that is refused because
+   * the check has taken the last slot tries once more, but other clients do not.
    */
   readonly closedTopicCheckEnabled?: boolean | undefined;
   /**

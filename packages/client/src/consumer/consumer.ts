@@ -239,6 +239,10 @@ export interface Consumer<T> extends AsyncIterable<Message<T>>, AsyncDisposable 
    * A retry that the broker sends early waits in the consumer until it is due. As in the Java client, this call takes no
    * transaction.
    *
+   * Each waiting retry takes at least 8 KiB of `receiverQueueSizeBytes`. Past that limit, later retries wait behind
+   * them. Retries arrive as they become due, so for a retry, `acknowledgeCumulative()` covers only those that you
+   * received before it.
+   *
    * @param delayMs delay in milliseconds, or 0 for none. A negative delay counts as 0.
    */
   reconsumeLater(

@@ -118,6 +118,13 @@ export interface DefinitionOptions<Value> {
    *
    * `batchingType: "KeyBased"` has no effect with groups. `batchingMaxMessages` and `batchingMaxBytes` apply to each
    * group's batch. Batches may leave sooner once half of `maxPendingMessages` or `memoryLimitBytes` is in use.
+   *
+   * The group is sent as the message's `orderingKey`, so you cannot set your own. A republished message keeps its old
+   * group, unless the definition has a key. Partition routing and compaction use the key, whereas sticky hash ranges
+   * and a reader's `keyHashRanges` use the group. Other clients' consumers may handle a group one message at a time.
+   *
+   * Groups do not speed up messages that are encrypted, have sequence ids or come from the gateway. Nor do they speed
+   * up requests with the default batching.
    */
   readonly keyGroups?: number | undefined;
   /**
@@ -138,6 +145,17 @@ export interface FamilyOptions<Value, Subscription extends string = string> {
   /**
    * Gives each tenant a topic of its own, so that one tenant's backlog never holds up another. Workers share their slots
    * among the tenants. The topic must be persistent, and not scalable. Default none.
+   *
+   * The producer of a family or a member differs from others:
+   *
+   * - It refuses `initialSequenceId`, another `initialSubscriptionName` and an exclusive `accessMode`. A `name`, a
+   *   `sequenceId` and a null value need a member's producer.
+   * - A batch holds at most 16 messages, unless you set `batchingMaxMessages`.
+   * - `sendTimeoutMs` includes the time to connect to a tenant's topic. If the broker refuses the topic, its pending
+   *   sends reject, the producer stays `ready`, and the next send tries again.
+   * - A send that is pending when a partitioned member is deleted recreates only the partitions.
+   * - A family's `sendMany()` encodes the whole list at once, even with `blockIfQueueFull`, so that no tenant waits for
+   *   another. Its statistics are the totals of all tenants, and its `lastSequenceId` is -1.
    */
   readonly topicPer?: TopicPer<Value, Subscription> | undefined;
 }
@@ -177,6 +195,10 @@ export interface JsonTopicOptions<V extends StandardValidator, Per = 'an object 
    *   field missing.
    * - In a union, it runs for every branch. Return `undefined` for a branch without the field.
    * - For a recursive type, annotate the object as `WhenMissing<Order>`, and let a getter return the object itself.
+   *
+   * Express routes and the gateway apply it too, and store the completed value. Unlike a consumer, they don't fill a
+   * null that the validator rejects. A route skips it if its `body` function returns a part that is not JSON, such as a
+   * `URL`. In an event stream, the page's definition supplies the fields.
    */
   readonly whenMissing?: WhenMissing<OutputOf<V>> | undefined;
   /**
@@ -193,6 +215,13 @@ export interface JsonTopicOptions<V extends StandardValidator, Per = 'an object 
    * ArkType's predicates can run twice for such a value.
    *
    * An error's `issues` property has all issues, although its text lists only ten.
+   *
+   * A small invalid value can take 128 MiB, or twice that if it is validated again with Avro defaults. Lower the limit
+   * if less heap is free, or if `--max-old-space-size-percentage` gives you less than 256 MB.
+   *
+   * The limit covers synchronous Zod, Valibot and ArkType validators, also in a route's `validate`. It does not cover
+   * one that your own function calls, or the checks after an ArkType morph. To freeze a Zod 4.6 schema, first read its
+   * `~standard` property.
    */
   readonly maxValidationBytes?: number | undefined;
   /** See {@link FamilyOptions}. */

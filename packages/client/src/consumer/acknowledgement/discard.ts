@@ -14,10 +14,10 @@ export type DiscardReason =
   // No client could read it.
   | "marker"
   | "compactedOut"
-  | "duplicateChunk"
-  | "orphanedChunk"
+  | "duplicateChunk" // The producer resent the chunk or restarted its message.
+  | "orphanedChunk" // An earlier chunk is no longer on the subscription.
   // The user asked for it.
-  | "expiredChunk"
+  | "expiredChunk" // Also on a scalable topic's sealed segment, unless the subscription is Shared.
   | "evictedChunk"
   | "undecryptable"
   | "beforeSeekTarget"

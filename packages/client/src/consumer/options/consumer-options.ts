@@ -67,6 +67,10 @@ export interface PatternConsumerOptions<T = Uint8Array> extends ConsumerSettings
    *
    * A string also accepts Java's `\Z`, `\x{…}`, `\p{L}` and all POSIX names. It rejects `a*+`, `(?>…)`, other
    * `(?flags)`, `[a&&b]`, `[a[b]]`, `[[:alpha:]]`, `\h`, `\R`, `\G` and `\p{IsLatin}`.
+   *
+   * A copy on a retry or dead letter topic with a custom name is still delivered if skipping it could lose a message:
+   * if the pattern's own subscription retains or retries it, if another client such as Java's made it, or if its policy
+   * has `initialSubscriptionName: false`.
    */
   readonly topicsPattern: RegExp | string;
   /**
@@ -124,6 +128,9 @@ export interface ConsumerSettings<T = Uint8Array> extends MessageLimits {
    * Permits count messages and cannot be taken back. So up to `receiverQueueSize` messages per partition can exceed the
    * limit if they suddenly get larger. About three times the limit can arrive if many idle topics resume at once. A
    * partition asks for no more until it is within its share again.
+   *
+   * A topic that falls idle keeps its permits. Among many such topics, a busy one gets only an equal share, or as
+   * little as a quarter of one. Raise the limit if that slows it down.
    */
   readonly receiverQueueSizeBytes?: number | undefined;
   /**

@@ -39,6 +39,9 @@ export interface ProtectionOptions {
    *
    * Before its last crash, the message runs alone, while the client's other handlers wait for up to five seconds. The
    * minimum is therefore 2. Prefer 3: with 2, all messages that were under way at any counted crash run one at a time.
+   *
+   * An instance writes up to two records to that topic for each message, and almost none if it is busy with quick jobs.
+   * A client opens one producer, one reader and one consumer on it.
    */
   readonly maxCrashes?: number | false | undefined;
   /**

@@ -23,6 +23,9 @@ export interface TableViewOptions<T = Uint8Array, Topic = string>
   /**
    * Rejects a persistent topic that is not compacted, because the broker would delete its messages. Default true. Set
    * it to false if the topic retains them in another way, such as unlimited retention.
+   *
+   * The view looks for the broker's subscription `__compaction`. If the broker refuses that check, as when subscription
+   * names must start with the role, the view opens.
    */
   readonly requireCompaction?: boolean | undefined;
   /**

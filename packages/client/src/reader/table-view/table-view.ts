@@ -36,7 +36,8 @@ export interface TableViewEvents extends Pick<ReaderEvents, "stateChange" | "his
  *
  * If a key's newest value is unreadable, reading that value throws: from `get()`, an iteration or a change. The key
  * still counts for `has()`, `keys()` and `size`. An entry that cannot be decrypted or is damaged hides its keys, so
- * every read and `refresh()` then throws, until the view has reloaded the topic without an error.
+ * every read and `refresh()` then throws, until the view has reloaded the topic without an error. It tries at
+ * least once a minute.
  *
  * The view resumes after a reconnect. If the topic then has another history, the view reads all of it and applies the
  * differences at once. It keeps its contents after `close()` or a permanent reader failure.
