@@ -118,6 +118,8 @@ export interface BuiltInSchemas {
    *   number, but a whole number that a `float` would round takes the `long`. A string takes the first branch that it
    *   fits.
    * - If the reader lacks an enum symbol or union branch, only the messages that use it fail.
+   * - A `decimal` is read with its writer's scale. A date or time fails if its writer has another logical type, such as
+   *   `timestamp-micros` for `timestamp-millis`.
    * - The `__AVRO_READ_OFFSET__` prefix of Kafka Connect and Debezium is skipped, and never written.
    *
    * The client and the embedded broker parse definitions like Java's Avro 1.11, which Pulsar 4.0 uses:

@@ -186,6 +186,29 @@ describe("Avro schema evolution", () => {
     expect(JSON.parse(JSON.stringify(await evolve(writer, value, reader)))).toEqual(value);
   });
 
+  it.each([
+    ["timestamp-micros", "timestamp-millis"],
+    ["timestamp-millis", "timestamp-micros"],
+    ["timestamp-nanos", "timestamp-micros"],
+    ["local-timestamp-nanos", "local-timestamp-micros"],
+  ])("does not read %s as %s", async (written, wanted) => {
+    const row = (logicalType: string): string => record("Row", ["at", ["null", { type: "long", logicalType }]]);
+    await expect(evolve(row(written), { at: 1500 }, row(wanted))).rejects.toThrow(
+      `field "at" was written as ${written}, which cannot be read as ${wanted}`,
+    );
+  });
+
+  it("reads a timestamp as a plain long, and a plain long as a timestamp", async () => {
+    const micros = { type: "long", logicalType: "timestamp-micros" };
+    expect([await evolve(micros, 5, { type: "long" }), await evolve({ type: "long" }, 5, micros)]).toEqual([5n, 5n]);
+  });
+
+  it("reads a decimal with its writer's scale and precision", async () => {
+    const decimal = (precision: number, scale: number) => ({ type: "bytes", logicalType: "decimal", precision, scale });
+    expect(await evolve(decimal(12, 4), "12345.6789", decimal(4, 2))).toBe("12345.6789");
+    expect(await evolve(decimal(4, 2), "19.90", decimal(12, 4))).toBe("19.90");
+  });
+
   it("rejects a new field without a default", async () => {
     await expect(evolve(record("A", ["x", "int"]), { x: 1 }, record("A", ["y", "int"]))).rejects.toThrow("y");
   });

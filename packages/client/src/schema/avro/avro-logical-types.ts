@@ -61,6 +61,14 @@ const CONVERSIONS: Readonly<Record<string, Conversion>> = {
   "long local-timestamp-micros": localTimestamp(1000n, "microseconds"),
 };
 
+/** Timestamps that stay a bigint. */
+const UNCONVERTED = new Set(["long timestamp-micros", "long timestamp-nanos", "long local-timestamp-nanos"]);
+
+/** Whether a logical type gives the value a unit, such as days or microseconds. */
+export function hasUnit(schema: AvroSchema): boolean {
+  return conversionOf(schema) !== undefined || UNCONVERTED.has(`${schema.type} ${logicalTypeOf(schema)}`);
+}
+
 export function logicalTypeOf(schema: AvroSchema): string | undefined {
   const name = schema.type === "union" ? undefined : schema.props["logicalType"];
   return typeof name === "string" ? name : undefined;

@@ -11,7 +11,7 @@ import {
 } from "@pulsewire/protocol/internal";
 import type { Type } from "avsc";
 import type { AvroLibrary } from "./avro-library.ts";
-import { conversionOf, logicalTypeOf } from "./avro-logical-types.ts";
+import { conversionOf, hasUnit, logicalTypeOf } from "./avro-logical-types.ts";
 import { type Convert, compose, failWith, hasPlainFields, type Part, standIn, TypeBuilder } from "./avro-type.ts";
 import { Branch, branchName, type Fields, isWrapped } from "./avro-values.ts";
 import { defaultValue } from "./default-value.ts";
@@ -172,8 +172,8 @@ class Compiler {
 }
 
 function isReadable(writer: AvroSchema, reader: AvroSchema): boolean {
-  // Reading a date as a time, for example, would give a wrong value.
-  if (conversionOf(writer) && conversionOf(reader)) return logicalTypeOf(writer) === logicalTypeOf(reader);
+  // Reading a date as a time, or microseconds as milliseconds, would give a wrong value.
+  if (hasUnit(writer) && hasUnit(reader)) return logicalTypeOf(writer) === logicalTypeOf(reader);
   if (writer.type === "fixed" && reader.type === "fixed") return writer.size === reader.size;
   return writer.type === reader.type || promotes(writer, reader);
 }
