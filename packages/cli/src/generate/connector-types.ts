@@ -1,5 +1,6 @@
 // Explains the types of Kafka Connect and Debezium, whose `connect.name` states the format of a value.
-import { type AvroSchema, isRecord } from "@pulsewire/protocol/internal";
+import { connectorTypeOf } from "@pulsewire/client/internal";
+import type { AvroSchema } from "@pulsewire/protocol/internal";
 import type { HelperName } from "./helpers.ts";
 
 export interface ConnectorFormat {
@@ -43,12 +44,9 @@ const FORMATS: ReadonlyMap<string, ConnectorFormat> = new Map([
 
 /** Returns undefined unless a connector has named the format. A row has a name too, but its fields describe it. */
 export function connectorFormatOf(schema: AvroSchema, encoding: "JSON" | "AVRO"): ConnectorFormat | undefined {
-  if (schema.type === "union") return undefined;
-  const { "connect.name": name, "connect.parameters": parameters, scale: stated } = schema.props;
-  if (typeof name !== "string") return undefined;
-  const given = stated ?? (isRecord(parameters) ? parameters["scale"] : undefined);
-  const scale = typeof given === "number" || typeof given === "string" ? String(given) : "";
-  if (schema.type === "bytes" && name === `${KAFKA}.Decimal` && /^-?\d+$/.test(scale))
+  const { name, scale } = connectorTypeOf(schema) ?? {};
+  if (name === undefined) return undefined;
+  if (schema.type === "bytes" && name === `${KAFKA}.Decimal` && scale !== undefined)
     return converted(`A decimal as ${encoding === "JSON" ? "Base64" : "bytes"}`, "decimalText", `value, ${scale}`);
   return FORMATS.get(`${schema.type} ${name}`) ?? (schema.type === "record" ? undefined : { note: `Format: ${name}.` });
 }

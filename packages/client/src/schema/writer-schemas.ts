@@ -128,12 +128,12 @@ export class WriterSchemas<T> {
       );
       if (found !== undefined) return await this.#decoderFor(found.info);
     } catch (error) {
-      const fields = { topic, version: numberOf(version), error };
+      const fields = { topic, version: versionText(version), error };
       // A consumer that closes abandons the lookup, which is no fault.
       if (!this.#options.signal.aborted) reportIfRefused(logger, "failed to load the writer schema", topic, fields);
       throw error;
     }
-    const message = `the broker no longer has version ${numberOf(version)} of the topic's schema`;
+    const message = `the broker no longer has version ${versionText(version)} of the topic's schema`;
     throw new SchemaSerializationError(message, { topic });
   }
 }
@@ -198,6 +198,6 @@ function isUnanswered(error: unknown): boolean {
   return ["CONNECT", "NOT_CONNECTED", "SERVICE_NOT_READY", "TOO_MANY_REQUESTS"].includes(error.code);
 }
 
-function numberOf(version: Uint8Array): string {
+export function versionText(version: Uint8Array): string {
   return BigInt(`0x0${Buffer.from(version).toString("hex")}`).toString();
 }

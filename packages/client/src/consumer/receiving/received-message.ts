@@ -13,7 +13,7 @@ import { SchemaSerializationError } from "../../errors.ts";
 import { ENTRY_METADATA } from "../../hidden-options/receiving.ts";
 import type { Message } from "../../message.ts";
 import type { Schema } from "../../schema/schema.ts";
-import type { WriterSchema, WriterSchemas } from "../../schema/writer-schemas.ts";
+import { versionText, type WriterSchema, type WriterSchemas } from "../../schema/writer-schemas.ts";
 import { type EncryptionContext, encryptionContextOf } from "../../security/crypto/encryption-context.ts";
 import type { AckableEntry } from "../acknowledgement/pending-acks.ts";
 import type { EntryPosition } from "../entry-map.ts";
@@ -341,7 +341,9 @@ export class ReceivedMessage<T> implements Message<T> {
       }
       return this.isNull ? null : decoder.decode(source.decodesText ? this.#view : this.data);
     } catch (cause) {
-      const message = `failed to decode message ${this.messageId.toString()} with the schema: ${reasonOf(cause)}`;
+      const version = writer && this.schemaVersion;
+      const written = version?.length === 8 ? ` (schema version ${versionText(version)})` : "";
+      const message = `failed to decode message ${this.messageId.toString()}${written} with the schema: ${reasonOf(cause)}`;
       throw new SchemaSerializationError(message, { topic: source.topic, cause });
     }
   }

@@ -2,6 +2,7 @@ import type { SchemaDecoder, SchemaInfo } from "@pulsewire/protocol";
 import { type AvroSchema, asBuffer, invalidOption, isRecord } from "@pulsewire/protocol/internal";
 import { InvalidConfigurationError } from "../../errors.ts";
 import { requireKnownOptions } from "../../options/option-reader.ts";
+import { rejectChangedColumns } from "../connector-columns.ts";
 import type { Schema } from "../schema.ts";
 import { explainStackOverflow } from "../stack-overflow.ts";
 import type { AvroDefinition } from "./avro-definition.ts";
@@ -83,8 +84,9 @@ export function avroSchema<T>(given: AvroDefinition | AvroSchemaOptions, extra?:
       // Reports an invalid definition before the first message.
       encoder ??= createEncoder(await loadAvro());
     },
-    // A version lacks its owner's properties if a client without them has registered it.
     forWriter: async (writer) =>
+      rejectChangedColumns(writer, info) ??
+      // A version lacks its owner's properties if a client without them has registered it.
       avroDecoder<T>({ ...writer, properties: { ...info.properties, ...writer.properties } }, schema()),
   };
 }
