@@ -1,11 +1,12 @@
 // Pulsar keeps one schema history for the persistent and the non-persistent topic of a name. It deletes that history
 // with the inactive non-persistent topic, unless that one is partitioned. The binary protocol cannot create partitions.
 
-import { isNonPersistent, parentTopicOf, untilAborted, warnOnce, withDomain } from "@pulsewire/protocol/internal";
+import { isNonPersistent, parentTopicOf, warnOnce, withDomain } from "@pulsewire/protocol/internal";
 import { internalsOf } from "../client-internals.ts";
 import { NotAllowedError } from "../errors.ts";
 import type { LookupService } from "../lookup/lookup-service.ts";
-import { parseTopic } from "../topics/topic-partitions.ts";
+import { isFinal } from "../session/retry-policy.ts";
+import { parseTopic, retryLookup } from "../topics/topic-partitions.ts";
 import { hasCode } from "../util/has-code.ts";
 
 /** A producer or consumer. */
@@ -36,21 +37,27 @@ export async function warnOfSharedSchemas(client: object, attached: Attached): P
 
 /**
  * Call before using a non-persistent topic that the user may not have chosen. A topic that already exists passes,
- * because leaving it idle would bring the deletion forward. If the broker does not answer, the topic passes too.
+ * because leaving it idle would bring the deletion forward. If the broker refuses to say, as it does without a
+ * grant, the topic passes too.
  *
  * @returns true if the topic shares no schemas, so that `warnOfSharedSchemas` need not ask again
  * @throws NotAllowedError if the broker would create the topic, and so put a persistent topic's schemas at risk
+ * @throws a transient error that outlasts the operation timeout
  */
 export async function refuseSharedSchemas(client: object, topic: string, signal: AbortSignal): Promise<boolean> {
-  const lookup = internalsOf(client)?.context.lookup;
-  if (lookup === undefined) return false;
+  const context = internalsOf(client)?.context;
+  if (context === undefined) return false;
+  const { lookup } = context;
   const inspect = async (): Promise<"unshared" | "shared" | "harmful"> => {
     if (!(await sharesSchemas(lookup, topic, signal))) return "unshared";
     if (await exists(lookup, topic, signal)) return "shared";
     // A namespace may give new topics partitions.
     return (await lookup.partitions(topic, { signal })) > 0 ? "shared" : "harmful";
   };
-  const result = await untilAborted(signal, inspect).catch(() => undefined);
+  const result = await retryLookup(topic, context, signal, inspect).catch((error: unknown) => {
+    // The subscription would outlast an outage, and then create the topic.
+    if (!isFinal(error, true)) throw error;
+  });
   if (result === "harmful") throw new NotAllowedError(riskOf(topic), { topic });
   return result === "unshared";
 }

@@ -32,11 +32,20 @@ export function parseTopic(topic: string): TopicName {
 
 /** Returns the partition count, or 0 if not partitioned. Retries transient errors until the operation timeout. */
 export function countPartitions(topic: string, context: ClientContext, options: PartitionsOptions): Promise<number> {
-  const { lookup, backoff, clock, random, operationTimeoutMs: timeoutMs } = context;
-  const { signal } = options;
+  return retryLookup(topic, context, options.signal, () => context.lookup.partitions(topic, options));
+}
+
+/** Retries transient errors until the operation timeout. Meanwhile, they count as refusals of the topic. */
+export function retryLookup<T>(
+  topic: string,
+  context: ClientContext,
+  signal: AbortSignal | undefined,
+  attempt: () => Promise<T>,
+): Promise<T> {
+  const { backoff, clock, random, operationTimeoutMs: timeoutMs } = context;
   const onRetry = (error: unknown): void => void context.refusals?.record(onRetry, topic, error);
-  const count = retry(() => lookup.partitions(topic, options), { timeoutMs, backoff, clock, random, signal, onRetry });
-  return count.finally(() => context.refusals?.clear(onRetry));
+  const result = retry(attempt, { timeoutMs, backoff, clock, random, signal, onRetry });
+  return result.finally(() => context.refusals?.clear(onRetry));
 }
 
 /** Lists a topic's partitions. Retries like {@link countPartitions}. */

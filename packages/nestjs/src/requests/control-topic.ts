@@ -154,6 +154,7 @@ export class ControlTopic {
       return consumer.acknowledge(message);
     };
     const refused = new AbortController();
+    const givenUp = anySignal(signal, refused.signal);
     const checkRefusal = (): void => {
       const refusal = retriedRefusalOf(this.#client, this.topic);
       if (refusal === undefined) timer = systemClock.setTimeout(checkRefusal, REFUSAL_CHECK_MS);
@@ -162,7 +163,7 @@ export class ControlTopic {
     let timer = systemClock.setTimeout(checkRefusal, REFUSAL_CHECK_MS);
     try {
       // A caller checks its own reply topic.
-      const isChecked = this.#isSubstitute || (await refuseSharedSchemas(this.#client, this.topic, signal));
+      const isChecked = this.#isSubstitute || (await refuseSharedSchemas(this.#client, this.topic, givenUp));
       this.#consumer = await this.#client.subscribe(
         {
           topic: this.topic,
@@ -171,7 +172,7 @@ export class ControlTopic {
           // The broker drops what does not fit, and many streams send their heartbeats together.
           receiverQueueSize: 100_000,
         },
-        { signal: anySignal(signal, refused.signal) },
+        { signal: givenUp },
       );
       // A service works without it, and the topic may be a caller's.
       unmonitored(this.#consumer);
