@@ -1,6 +1,7 @@
 import { inspect } from "node:util";
 import { HttpException } from "@nestjs/common";
 import { RpcException } from "@nestjs/microservices";
+import { PulsarError } from "@pulsewire/client";
 import { explainFault, failureMessageOf, failureReasonOf, isOperatorFault } from "@pulsewire/client/internal";
 
 /** Describes any thrown value and its causes. Never throws. */
@@ -11,6 +12,11 @@ export function reasonOf(error: unknown): string {
 /** Like {@link reasonOf}, with the remedy if an operator must act. */
 export function explain(error: unknown): string {
   return isOperatorFault(error) ? explainFault(error) : reasonOf(error);
+}
+
+/** Describes an error from decoding a payload. The client's own error already says what failed. */
+export function decodeReasonOf(error: unknown): string {
+  return PulsarError.isPulsarError(error) ? reasonOf(error) : `failed to decode the payload: ${reasonOf(error)}`;
 }
 
 /** Leaves out the causes, which a remote caller must not see. Never throws. */

@@ -122,6 +122,7 @@ describe("events", () => {
     const reasons = (await pulsar.deadLetters(orders, "s")).map(({ properties }) => properties["pw-reason"]);
     expect(reasons.join()).toMatch(/customer: .*expected string/);
     expect(reasons.join()).toMatch(/received null/);
+    expect(reasons.map((reason) => reason?.match(/failed to decode/g)?.length)).toEqual([1, 1]);
     expect(seen).toEqual([order]);
   });
 

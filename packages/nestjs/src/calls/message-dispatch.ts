@@ -36,7 +36,7 @@ import type { ConsumerPlan, EventRegistration } from "../options/plan-consumers.
 import { EventTrail } from "../outcomes/hidden-errors.ts";
 import { failureOf, longestPauseOf, outcomeOf, thrownOf, worstOf } from "../outcomes/outcome.ts";
 import type { ServerReports } from "../outcomes/server-reports.ts";
-import { reasonOf } from "../reason-of.ts";
+import { decodeReasonOf } from "../reason-of.ts";
 import { AtMostOnce } from "../requests/at-most-once.ts";
 import type { ControlTopic } from "../requests/control-topic.ts";
 import { failDropped } from "../requests/fail-dropped.ts";
@@ -159,7 +159,7 @@ export class MessageDispatch implements Dispatch {
       });
     } catch (error) {
       const { deadLetter, unhandled } = this.#plan.options;
-      const reason = `failed to decode the payload: ${reasonOf(error)}`;
+      const reason = decodeReasonOf(error);
       // Retrying cannot help, so without a dead letter topic the `unhandled` policy applies.
       if (deadLetter === false && unhandled === "ack") this.#services.reports.onUnhandled(message, reason);
       return deadLetter === false && unhandled === "ack" ? SKIPPED : { kind: "fatal", reason };
@@ -297,7 +297,7 @@ export class MessageDispatch implements Dispatch {
       return this.decode(message);
     } catch (cause) {
       if (message.encryptionContext === undefined) throw cause;
-      this.#services.reports.onUnhandled(message, `failed to decode the payload: ${reasonOf(cause)}`);
+      this.#services.reports.onUnhandled(message, decodeReasonOf(cause));
       throw new Error("the encrypted request is invalid, and the reason is only in the service's log", { cause });
     }
   }
