@@ -71,6 +71,22 @@ it.each([
 });
 
 it.each([
+  ["an invalid value", '{"id":1}', false],
+  ["malformed JSON", "{", false],
+  ["a validator's exception", '{"id":"a"}', true],
+])("warns of %s, with a stack only if the application has thrown", async (_, payload, hasStack) => {
+  using emit = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const name = randomUUID();
+  const id = z.string().refine(() => JSON.parse("{"));
+  const { client, open } = await serveGateway({ allowTopics: [defineTopic({ name, validator: z.object({ id }) })] });
+  await open("reader", name);
+  await (await client.createProducer({ topic: name })).send({ value: Buffer.from(payload) });
+  const warning = () => emit.mock.calls.find(([text]) => String(text).includes("withheld an invalid message"))?.[1];
+  await expect.poll(warning, { timeout: 10_000, interval: 5 }).toMatchObject({ code: "PULSEWIRE_SKIPPED_MESSAGE" });
+  expect("detail" in Object(warning())).toBe(hasStack);
+});
+
+it.each([
   ["https://shop.example", 'origins needs "https://shop.example", or a proxy must pass on the Host header'],
   ["null", "the page has no origin: serve it over HTTP, without a sandbox"],
 ])("names a safe remedy for a page from %s", async (origin, reason) => {

@@ -1,5 +1,6 @@
-import { type Message, PulsarError, type PulsarErrorCode } from "@pulsewire/client";
+import { type Message, PulsarError, type PulsarErrorCode, SchemaSerializationError } from "@pulsewire/client";
 import { isOperatorFault, type OperatorLog } from "@pulsewire/client/internal";
+import { isOwnException, reasonOf } from "@pulsewire/protocol/internal";
 
 /** A caller gets these from any credentials, and cannot change their cause. */
 const NEVER_THE_CALLERS: readonly PulsarErrorCode[] = ["TLS", "PRODUCER_BLOCKED_QUOTA_EXCEEDED"];
@@ -52,7 +53,9 @@ export class ClientFaults {
   }
 
   /** For a stored value that its topic's definition rejects. */
-  onInvalidValue({ topic, messageId }: Message<unknown>, error: unknown): void {
+  onInvalidValue({ topic, messageId }: Message<unknown>, cause: unknown): void {
+    // A client error is printed without its stack, which only helps if the application's code has thrown.
+    const error = isOwnException(cause) ? cause : new SchemaSerializationError(reasonOf(cause), { topic, cause });
     const id = messageId.toString();
     const what = `the WebSocket gateway withheld an invalid message, ${id} of ${topic}`;
     const fields = { topic, messageId: id };
