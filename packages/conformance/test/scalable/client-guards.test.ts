@@ -2,7 +2,7 @@ import { namespacePath, type PulsarAdmin } from "@pulsewire/admin";
 import { type Consumer, Schema } from "@pulsewire/client";
 import { encodeCommand } from "@pulsewire/protocol";
 import { silentLogger } from "@pulsewire/protocol/internal";
-import { describe, expect, vi } from "vitest";
+import { describe, expect } from "vitest";
 import { z } from "zod";
 import { type ProxiedFrame, pass } from "../../src/fault-proxy/frame-hook.ts";
 import { eventually } from "../../src/suite/eventually.ts";
@@ -148,8 +148,7 @@ onEachBroker(
       });
 
       behaviour("rejects names that the broker cannot handle before it creates anything", async (test) => {
-        const warn = vi.fn();
-        const client = test.connect({ logger: { ...silentLogger, warn } });
+        const client = test.connect();
         const topic = scalableName(test.topic);
         const invalidTopic = { code: "INVALID_TOPIC_NAME" };
         await expect(client.createProducer({ topic: `${topic} x` })).rejects.toMatchObject(invalidTopic);
@@ -157,8 +156,10 @@ onEachBroker(
         const listed = await test.admin.request("GET", `/admin/v2/scalable/${test.namespace}`);
         expect(JSON.stringify(listed)).not.toContain(topic);
         await createScalable(test.admin, test.topic);
-        await subscribe(client, topic, { subscription: "a;b" });
-        expect(warn.mock.calls.flat()).toContainEqual(expect.stringContaining(`subscription "a;b" of ${topic} needs`));
+        await expect(subscribe(client, topic, { subscription: "a;b" })).rejects.toMatchObject({
+          code: "INVALID_CONFIGURATION",
+          problems: [{ option: "subscription" }],
+        });
         await subscribe(client, topic, { subscription: "a/b", subscriptionType: "Shared" });
       });
 
