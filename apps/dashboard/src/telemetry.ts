@@ -32,7 +32,8 @@ export async function showTelemetry(client: PulsarWebSocketClient): Promise<void
       if (![...hostPicker.options].some(({ value }) => value === host)) hostPicker.add(new Option(host));
     }
     timeline.add(measurement);
-    latest = Math.max(latest, at);
+    // A host whose clock is ahead must not hide an outage.
+    latest = Math.max(latest, Math.min(at, Date.now()));
   };
 
   const read = async (from: number, next: View): Promise<void> => {

@@ -279,7 +279,13 @@ export function describePage(
       await Promise.all([runQuickstart("", env), runQuickstart("websocket/", env)]);
     });
 
-    it("recovers after a broker restart", async () => {
+    it("recovers after a broker restart, and shows the outage although a host's clock is ahead", async () => {
+      {
+        await using client = new PulsarClient({ serviceUrl: broker.serviceUrl });
+        const producer = await client.createProducer({ topic: telemetryTopic });
+        await producer.send({ value: { host: "ahead", at: Date.now() + 3_600_000, metric: "cpu", value: 0.5 } });
+      }
+      await page.locator("#host option", { hasText: "ahead" }).waitFor({ state: "attached" });
       await broker.stop();
       await page.getByText("Waiting for data").waitFor();
       await broker.start();
