@@ -59,14 +59,14 @@ export const tiers = {
   ],
   pulsar: [
     { name: "pulsar-4", projects: ["pulsar"], tags: shortOnPulsar, env: { PULSEWIRE_PEERS: "java" }, mayRepeat: true },
-    { name: "pulsar-5", ...onPulsar("5.0.1"), tags: shortOnPulsar, mayRepeat: true },
+    { name: "pulsar-5", ...onPulsar("5.0"), tags: shortOnPulsar, mayRepeat: true },
   ],
   long: [
     { ...unit, name: "long-unit", tags: ["long"] },
     { ...embedded, name: "long-embedded", tags: ["long"], env: allPeers },
     { name: "long-pulsar-4", projects: ["pulsar"], tags: longOnPulsar, env: { ...allPeers, ...fewAtOnce } },
-    { name: "long-pulsar-5", ...onPulsar("5.0.1"), tags: longOnPulsar },
-    { name: "pulsar-4.2", ...onPulsar("4.2.4") },
+    { name: "long-pulsar-5", ...onPulsar("5.0"), tags: longOnPulsar },
+    { name: "pulsar-4.2", ...onPulsar("4.2") },
     { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
     { name: "planted-faults", projects: ["planted-faults"] },
     { name: "long-docs", projects: ["docs"], tags: ["long"] },
@@ -80,8 +80,8 @@ export const tiers = {
 
 /** `--all-versions` adds everything that uses Apache Pulsar, on each newer version. @type {readonly TestStep[]} */
 export const versionSteps = [
-  { ...launcher, name: "launcher-4.0.7" },
-  ...["4.2.4", "5.0.1"].flatMap((version) =>
+  { ...launcher, name: "launcher-4.0" },
+  ...["4.2", "5.0"].flatMap((version) =>
     ["launcher", "docs", "apps", "deploy", "pulsar"].map((project) => ({
       name: `${project}-${version}`,
       projects: [project],

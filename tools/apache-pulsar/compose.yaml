@@ -3,7 +3,7 @@
 # Broker settings match the launcher's. The image reads them from PULSAR_PREFIX_* variables.
 services:
   pulsar:
-    image: apachepulsar/pulsar:${PULSEWIRE_PULSAR_VERSION:-4.0.7}
+    image: apachepulsar/pulsar:${PULSEWIRE_PULSAR_VERSION:-4.0.8}
     command: sh -c "bin/apply-config-from-env.py conf/standalone.conf && exec bin/pulsar standalone --no-functions-worker --no-stream-storage"
     ports:
       - "6650:6650"

@@ -6,13 +6,16 @@
   <artifactId>apache-pulsar-4.2-classpath</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
+  <properties>
+    <pulsar.version>4.2.4</pulsar.version>
+  </properties>
   <!-- Uses Pulsar's own library versions. Maven's choice mixes OpenTelemetry versions, and the broker fails to start. -->
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar</artifactId><version>4.2.4</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar</artifactId><version>${pulsar.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>
-    <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-broker</artifactId><version>4.2.4</version></dependency>
+    <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-broker</artifactId><version>${pulsar.version}</version></dependency>
   </dependencies>
 </project>

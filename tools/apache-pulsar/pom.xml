@@ -7,8 +7,15 @@
   <version>1</version>
   <packaging>pom</packaging>
   <properties>
-    <pulsar.version>4.0.7</pulsar.version>
+    <pulsar.version>4.0.8</pulsar.version>
   </properties>
+  <!-- Maven does not find 4.0.8 of these two modules from CI. They only set up OpenTelemetry and reach etcd. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-opentelemetry</artifactId><version>4.0.7</version></dependency>
+      <dependency><groupId>org.apache.pulsar</groupId><artifactId>jetcd-core-shaded</artifactId><version>4.0.7</version></dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency>
       <groupId>org.apache.pulsar</groupId>

@@ -5,13 +5,7 @@ export { type Cluster, startCluster } from "./cluster/cluster.ts";
 export type { ClusterOptions } from "./cluster/cluster-options.ts";
 export { createAdmin } from "./create-admin.ts";
 export type { WaitOptions } from "./deadline.ts";
-export {
-  chooseVersion,
-  isAtLeast,
-  type PulsarVersion,
-  pulsarVersion,
-  type VersionOption,
-} from "./distribution/versions.ts";
+export { chooseVersion, isAtLeast, type VersionOption } from "./distribution/versions.ts";
 export { isLauncherError, LauncherError, type LauncherErrorCode } from "./errors.ts";
 export type { BrokerHandle } from "./instance/broker-handle.ts";
 export type { InstanceAccess } from "./instance/instance-access.ts";

@@ -2,8 +2,8 @@ import {
   acquireShared,
   checkRequirements,
   chooseVersion,
+  createAdmin,
   isStrict,
-  pulsarVersion,
   quickStart,
 } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
@@ -35,8 +35,9 @@ export async function provideBroker(name: BrokerName): Promise<ProvidedBroker> {
 async function provideEmbedded(): Promise<ProvidedBroker> {
   const broker = await EmbeddedBroker.start({ config: toEmbeddedConfig(sharedSettings() ?? {}) });
   const { serviceUrl, webServiceUrl: adminUrl } = broker;
+  const version = await createAdmin(adminUrl, undefined).brokers.getVersion();
   return {
-    state: { kind: "started", name: "embedded", version: pulsarVersion, serviceUrl, adminUrl },
+    state: { kind: "started", name: "embedded", version, serviceUrl, adminUrl },
     close: () => broker.close(),
   };
 }

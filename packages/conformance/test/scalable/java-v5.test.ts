@@ -41,14 +41,14 @@ async function receiveInto(notes: Note[], consumer: Consumer<Pick<Note, "payload
 }
 
 // An external broker needs no Java on this machine.
-const { problems } = await checkRequirements({ version: "5.0.1" });
+const { problems } = await checkRequirements({ version: "5.0" });
 
 onEachBroker(
   "scalable topics with Java's V5 client",
   (behaviour, broker) => {
     const java = groupFixture(
       async () => {
-        const pulsar = await prepare({ version: "5.0.1", useClassArchive: false });
+        const pulsar = await prepare({ version: "5.0", useClassArchive: false });
         return await Peer.start(await buildJava("java-v5", ["Peer.java"], "Peer", pulsar), broker.serviceUrl);
       },
       (peer) => peer[Symbol.asyncDispose](),

@@ -1,9 +1,8 @@
 import { cacheFolder } from "../distribution/cache-folder.ts";
-import type { PulsarVersion } from "../distribution/versions.ts";
 import { checkRequirements, type Requirement } from "../requirements/check-requirements.ts";
 
 /** Prints the status of each prerequisite. Returns 1 if any is missing, otherwise 0. */
-export async function printCheck(version: PulsarVersion): Promise<number> {
+export async function printCheck(version: string): Promise<number> {
   const found = await checkRequirements({ version });
   const format = (name: string, requirement: Requirement): string =>
     requirement.kind === "found" ? `${name} ${requirement.version}` : `${name}: MISSING. ${requirement.reason}`;

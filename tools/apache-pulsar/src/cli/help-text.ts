@@ -1,4 +1,4 @@
-import { poms, pulsarVersion } from "../distribution/versions.ts";
+import { defaultLine, releaseLines } from "../distribution/versions.ts";
 
 export const helpText: string = `Runs Apache Pulsar locally from its Maven artifacts.
 
@@ -11,7 +11,7 @@ Commands
   help      show this help
 
 Options
-  --version V      the Pulsar version: ${Object.keys(poms).join(", ")} (default ${pulsarVersion})
+  --version V      a release line (${releaseLines.join(", ")}) or one of its releases (default ${defaultLine})
 
 Options for up
   --port N         binary protocol port, or 0 for a free one (default 6650; cluster broker i uses N + i)

@@ -2,8 +2,7 @@ import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { packageFolder } from "../package-folder.ts";
-import { type PulsarVersion, poms } from "./versions.ts";
+import { pomFile } from "./versions.ts";
 
 /** Returns the cache directory: `$PULSEWIRE_CACHE` or `~/.cache/pulsewire`. */
 export function cacheFolder(env: NodeJS.ProcessEnv = process.env): string {
@@ -11,12 +10,8 @@ export function cacheFolder(env: NodeJS.ProcessEnv = process.env): string {
   return given === undefined || given === "" ? join(homedir(), ".cache", "pulsewire") : given;
 }
 
-export function pomFile(version: PulsarVersion): string {
-  return join(packageFolder(), poms[version]);
-}
-
 /** Returns a cache directory keyed by the Pulsar version and the POM's hash. */
-export async function distributionFolder(version: PulsarVersion): Promise<string> {
+export async function distributionFolder(version: string): Promise<string> {
   const hash = createHash("sha256")
     .update(await readFile(pomFile(version)))
     .digest("hex")

@@ -7,7 +7,6 @@ import { withLockFile } from "../files/lock-file.ts";
 import { guardFolder, unguardFolder } from "../process/watchdog.ts";
 import { distributionFolder } from "./cache-folder.ts";
 import type { ProgressListener } from "./class-path.ts";
-import type { PulsarVersion } from "./versions.ts";
 
 /** Starts and stops a standalone broker with an extra JVM argument. The JVM writes the archive on exit. */
 export type TrainingRun = (folder: string, jvmArgument: string, wait: WaitOptions) => Promise<void>;
@@ -17,7 +16,7 @@ export type TrainingRun = (folder: string, jvmArgument: string, wait: WaitOption
  * first call creates it in a training run of about 30 s. Returns undefined if that fails, and brokers start without it.
  */
 export async function classArchive(
-  version: PulsarVersion,
+  version: string,
   javaBuild: string,
   classPath: string,
   deadline: Deadline,

@@ -5,16 +5,16 @@ import { LauncherError } from "../errors.ts";
 import { withLockFile } from "../files/lock-file.ts";
 import { runCommand } from "../process/run-command.ts";
 import { findMaven } from "../requirements/find-maven.ts";
-import { distributionFolder, pomFile } from "./cache-folder.ts";
+import { distributionFolder } from "./cache-folder.ts";
 import { DownloadProgress } from "./download-progress.ts";
-import type { PulsarVersion } from "./versions.ts";
+import { pomFile } from "./versions.ts";
 
 export type ProgressListener = (line: string) => void;
 
 const classPathGoal = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 
 /** Returns the cached classpath, or undefined if it or any of its jars is missing. */
-export async function cachedClassPath(version: PulsarVersion): Promise<string | undefined> {
+export async function cachedClassPath(version: string): Promise<string | undefined> {
   try {
     const classPath = (await readFile(join(await distributionFolder(version), "classpath"), "utf8")).trim();
     if (classPath === "") return undefined;
@@ -27,7 +27,7 @@ export async function cachedClassPath(version: PulsarVersion): Promise<string | 
 
 /** Returns the cached classpath, or resolves it with Maven, which downloads any missing jars. */
 export async function resolveClassPath(
-  version: PulsarVersion,
+  version: string,
   deadline: Deadline,
   onProgress: ProgressListener,
 ): Promise<string> {
@@ -42,7 +42,7 @@ export async function resolveClassPath(
 }
 
 async function resolveWithMaven(
-  version: PulsarVersion,
+  version: string,
   folder: string,
   deadline: Deadline,
   onProgress: ProgressListener,
@@ -52,7 +52,8 @@ async function resolveWithMaven(
   const output = join(folder, `classpath.${process.pid}`);
   const progress = new DownloadProgress(onProgress);
   try {
-    const args = ["-B", "-f", pomFile(version), classPathGoal, `-Dmdep.outputFile=${output}`];
+    const properties = [`-Dpulsar.version=${version}`, `-Dmdep.outputFile=${output}`];
+    const args = ["-B", "-f", pomFile(version), classPathGoal, ...properties];
     const result = await runCommand(maven.file, args, deadline, (line) => progress.onLine(line));
     if (result.code !== 0) {
       const errors = result.output.split(/\r?\n/u).filter((line) => line.includes("ERROR"));

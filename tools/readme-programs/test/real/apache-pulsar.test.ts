@@ -28,7 +28,7 @@ await runOn(
   chooseVersion(),
   all.filter((program) => !needsPulsar5(program)),
 );
-await runOn("5.0.1", all.filter(needsPulsar5));
+await runOn(chooseVersion("5.0"), all.filter(needsPulsar5));
 
 async function runOn(version: string, programs: readonly FoundProgram[]): Promise<void> {
   if (programs.length === 0) return;

@@ -27,7 +27,7 @@ onEachBroker("admin REST: routes", (behaviour, { adminUrl, version }) => {
     behaviour(title, async ({ connectRaw }) => {
       const table = new RouteTable(adminUrl, await connectRaw());
       await table.createNamespace();
-      for (const row of rows.map((lines) => rowFor(version, lines))) {
+      for (const row of rows.map((lines) => rowFor(version, lines).replace("$version", version))) {
         if (!row.includes(" -> ")) await table.prepare(row);
         // Pulsar applies policies and expires messages after it has responded.
         else if (row.startsWith("GET")) await eventually(() => check(table, row));
