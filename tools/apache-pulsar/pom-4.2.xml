@@ -18,4 +18,12 @@
   <dependencies>
     <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-broker</artifactId><version>${pulsar.version}</version></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>proxy</id>
+      <dependencies>
+        <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-proxy</artifactId><version>${pulsar.version}</version></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

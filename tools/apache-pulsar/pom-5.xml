@@ -36,4 +36,12 @@
     <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-client-v5</artifactId><version>${pulsar.version}</version></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><version>2.26.1</version></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>proxy</id>
+      <dependencies>
+        <dependency><groupId>org.apache.pulsar</groupId><artifactId>pulsar-proxy</artifactId><version>${pulsar.version}</version></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -12,6 +12,7 @@ export type { InstanceAccess } from "./instance/instance-access.ts";
 export type { ServiceHandle } from "./instance/service-handle.ts";
 export { type Distribution, type PrepareOptions, prepare } from "./prepare.ts";
 export { reservePort } from "./process/free-ports.ts";
+export { type ProxyOptions, type ProxyTarget, type RunningProxy, startProxy } from "./proxy.ts";
 export { type Regions, startRegions } from "./regions.ts";
 export { checkRequirements, isStrict, type Requirement, type Requirements } from "./requirements/check-requirements.ts";
 export { acquireShared, type SharedPulsar } from "./shared.ts";

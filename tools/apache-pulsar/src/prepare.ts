@@ -1,3 +1,4 @@
+import { delimiter } from "node:path";
 import { Deadline, type WaitOptions } from "./deadline.ts";
 import { classArchive } from "./distribution/class-archive.ts";
 import { type ProgressListener, resolveClassPath } from "./distribution/class-path.ts";
@@ -44,6 +45,16 @@ export async function prepare(options: PrepareOptions = {}): Promise<Distributio
     classPath,
     classArchive: await classArchive(version, java.build, classPath, deadline, onProgress, train),
   };
+}
+
+/** Like {@link prepare}, and adds the proxy's jars. They come last, so that the broker's class archive still fits. */
+export async function prepareProxy(options: PrepareOptions): Promise<Distribution> {
+  const broker = await prepare(options);
+  const deadline = new Deadline("Apache Pulsar's proxy setup", options, prepareTimeoutMs);
+  const onProgress = options.onProgress ?? reportOnStandardError;
+  const proxy = await resolveClassPath(chooseVersion(options.version), deadline, onProgress, "proxy");
+  const jars = new Set([broker.classPath, proxy].flatMap((classPath) => classPath.split(delimiter)));
+  return { ...broker, classPath: [...jars].join(delimiter) };
 }
 
 function reportOnStandardError(line: string): void {

@@ -39,6 +39,7 @@ export type OwnBroker = Restartable &
     | "admin"
     | "tls"
     | "token"
+    | "tokenSecret"
     | "close"
   >;
 

@@ -120,6 +120,10 @@ export class EmbeddedInstance implements OwnBroker {
     return createAdmin(this.adminUrl, this.#hasTokens ? this.token("admin") : undefined);
   }
 
+  get tokenSecret(): string | undefined {
+    return this.#hasTokens ? this.#secret.toString("base64") : undefined;
+  }
+
   readonly token = (subject: string, options?: TokenOptions): string => createToken(this.#secret, subject, options);
 
   async start(): Promise<void> {

@@ -1,13 +1,8 @@
+import { quickStart, startProxy } from "@pulsewire/apache-pulsar";
 import type { BrokerAdapter, OwnBroker, OwnBrokerOptions } from "../broker/broker-adapter.ts";
 import { profiles } from "../run/profiles.ts";
-import { startPulsarProxy } from "./pulsar-proxy.ts";
 
-interface Started {
-  readonly serviceUrl: string;
-  close(): Promise<void>;
-}
-
-/** Puts a simulated proxy in front of each broker and cluster that a test starts, except those with credentials. */
+/** Puts Apache Pulsar's proxy in front of each single broker that a test starts, except those with credentials. */
 export function behindProxy(adapter: BrokerAdapter): BrokerAdapter {
   const wrap = async (broker: OwnBroker, { auth, tls, advertisedListeners }: OwnBrokerOptions): Promise<OwnBroker> =>
     auth || tls || advertisedListeners ? broker : await withProxy(broker);
@@ -15,12 +10,14 @@ export function behindProxy(adapter: BrokerAdapter): BrokerAdapter {
     ...adapter,
     borrow: async (profile) => await wrap(await adapter.borrow(profile), profiles[profile]),
     startOwn: async (options = {}) => await wrap(await adapter.startOwn(options), options),
-    startCluster: async (options) => await withProxy(await adapter.startCluster(options)),
   };
 }
 
-async function withProxy<T extends Started>(target: T): Promise<T> {
-  const proxy = await startPulsarProxy({ brokerUrl: target.serviceUrl });
+async function withProxy(target: OwnBroker): Promise<OwnBroker> {
+  const proxy = await startProxy(target, quickStart).catch(async (error: unknown) => {
+    await target.close();
+    throw error;
+  });
   const close = async (): Promise<void> => void (await Promise.all([proxy.close(), target.close()]));
   const replaced: Record<PropertyKey, unknown> = { serviceUrl: proxy.serviceUrl, directUrl: target.serviceUrl, close };
   // Brokers are class instances with getters and private fields, which a copy would lose.

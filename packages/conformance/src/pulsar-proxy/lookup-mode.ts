@@ -9,12 +9,10 @@ import {
 import type { CommandSocket } from "./command-socket.ts";
 
 export interface LookupModeOptions {
-  /** Connects to the broker with this URL, by default to any. Rejects if it is unreachable. */
-  readonly connect: (url?: string) => Promise<CommandSocket>;
+  /** Connects to the broker. Rejects if it is unreachable. */
+  readonly connect: () => Promise<CommandSocket>;
   readonly isThrottling: () => boolean;
   readonly keepsMetadataErrors: boolean;
-  /** Called when a broker asks for the client's renewed credentials. */
-  readonly onChallenge: (broker: CommandSocket) => void;
 }
 
 type Request = "LOOKUP" | "PARTITIONED_METADATA" | "GET_TOPICS_OF_NAMESPACE" | "GET_SCHEMA";
@@ -24,7 +22,6 @@ interface Backend {
   readonly pending: Map<unknown, (response: Command | undefined) => void>;
 }
 
-const MAX_LOOKUPS = 10;
 const THROTTLED = "Too many concurrent lookup and partitionsMetadata requests";
 
 /** A request that the proxy sent, and that a broker refused or left unanswered. */
@@ -41,7 +38,7 @@ class BrokerFailure extends Error {
 export class LookupMode {
   readonly #client: CommandSocket;
   readonly #options: LookupModeOptions;
-  readonly #backends = new Map<string | undefined, Promise<Backend>>();
+  #opened: Promise<Backend> | undefined;
   #requestId = 0;
 
   constructor(client: CommandSocket, options: LookupModeOptions) {
@@ -64,19 +61,11 @@ export class LookupMode {
     else throw new Error(`unsupported command ${type}`);
   }
 
-  /** Follows redirects itself, and drops the listener name and the lookup properties. */
+  /** Drops the listener name and the lookup properties. A single broker never redirects. */
   async #lookUp({ topic, requestId }: CommandBodies["LOOKUP"]): Promise<void> {
-    let url: string | undefined;
-    let authoritative: boolean | undefined = false;
-    for (let count = 0; count < MAX_LOOKUPS; count++) {
-      const found = (await this.#ask("LOOKUP", { topic, authoritative }, url)).body as CommandBodies["LOOKUP_RESPONSE"];
-      ({ brokerServiceUrl: url, authoritative } = found);
-      if (found.response === LookupType.Redirect) continue;
-      const route = { brokerServiceUrl: url, brokerServiceUrlTls: url, proxyThroughServiceUrl: true };
-      this.#client.send("LOOKUP_RESPONSE", { requestId, response: LookupType.Connect, authoritative: true, ...route });
-      return;
-    }
-    throw new Error("Reached max number of redirections");
+    const { brokerServiceUrl: url } = (await this.#ask("LOOKUP", { topic })).body as CommandBodies["LOOKUP_RESPONSE"];
+    const route = { brokerServiceUrl: url, brokerServiceUrlTls: url, proxyThroughServiceUrl: true };
+    this.#client.send("LOOKUP_RESPONSE", { requestId, response: LookupType.Connect, authoritative: true, ...route });
   }
 
   async #countPartitions(request: CommandBodies["PARTITIONED_METADATA"]): Promise<void> {
@@ -112,8 +101,8 @@ export class LookupMode {
   }
 
   /** The proxy talks to brokers through the Java client, whose error texts and closes these are. */
-  async #ask<T extends Request>(type: T, body: Omit<CommandBodies[T], "requestId">, url?: string): Promise<Command> {
-    const { broker, pending } = await this.#backend(url);
+  async #ask<T extends Request>(type: T, body: Omit<CommandBodies[T], "requestId">): Promise<Command> {
+    const { broker, pending } = await this.#backend();
     const { remoteAddress, remotePort, localAddress, localPort, destroyed } = broker.socket;
     const remote = `/${remoteAddress}:${remotePort}`;
     const reqId = this.#requestId++;
@@ -131,30 +120,28 @@ export class LookupMode {
     throw new BrokerFailure(error === ServerError.InvalidTopicName ? ServerError.UnknownError : error, text);
   }
 
-  #backend(url: string | undefined): Promise<Backend> {
-    const known = this.#backends.get(url);
-    if (known !== undefined) return known;
-    const opening = this.#options.connect(url).then((broker) => {
+  #backend(): Promise<Backend> {
+    if (this.#opened !== undefined) return this.#opened;
+    const forget = (): void => {
+      this.#opened = undefined;
+    };
+    this.#opened = this.#options.connect().then((broker) => {
       const pending: Backend["pending"] = new Map();
       broker.onCommand = (command) => {
-        if (command.type === "AUTH_CHALLENGE") this.#options.onChallenge(broker);
-        else if ("requestId" in command.body) pending.get(command.body.requestId)?.(command);
+        if ("requestId" in command.body) pending.get(command.body.requestId)?.(command);
       };
       broker.socket.on("close", () => {
-        this.#backends.delete(url);
+        forget();
         for (const settle of pending.values()) settle(undefined);
       });
       return { broker, pending };
     });
-    opening.catch(() => this.#backends.delete(url));
-    this.#backends.set(url, opening);
-    return opening;
+    this.#opened.catch(forget);
+    return this.#opened;
   }
 }
 
 /** The proxy reports every failure as ServiceNotReady, except for those of authentication and authorization. */
-function masked(failure: Error): { readonly error: number; readonly message: string } {
-  const { code } = failure as { readonly code?: number };
-  const isKept = code === ServerError.AuthenticationError || code === ServerError.AuthorizationError;
-  return { error: isKept ? code : ServerError.ServiceNotReady, message: failure.message };
+function masked({ message }: Error): { readonly error: number; readonly message: string } {
+  return { error: ServerError.ServiceNotReady, message };
 }

@@ -12,7 +12,7 @@ const reasons: Readonly<Record<string, string>> = {
   "a pattern consumer > resumes watching topics after a reconnect": NO_WATCHERS,
 };
 
-/** Returns why a test cannot pass in this run, if the run goes through the simulated proxy. */
+/** Returns why a test cannot pass in this run, if the run goes through Apache Pulsar's proxy. */
 export function whySkippedBehindProxy(group: string, behaviour: string): string | undefined {
   return usesProxy() ? (reasons[group] ?? reasons[`${group} > ${behaviour}`]) : undefined;
 }

@@ -9,7 +9,7 @@ import type { OwnBroker, OwnBrokerOptions, Restartable } from "../broker/broker-
 import { type Profile, profiles } from "./profiles.ts";
 
 type Command = keyof Restartable;
-type PooledBroker = OwnBroker & Partial<Pick<Standalone, "adminToken" | "tokenSecret" | "logFile">>;
+type PooledBroker = OwnBroker & Partial<Pick<Standalone, "adminToken" | "logFile">>;
 type Description = Omit<PooledBroker, Command | "admin" | "token" | "close">;
 
 export interface BrokerPool {

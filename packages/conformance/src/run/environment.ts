@@ -10,7 +10,7 @@ export function chosenPeers(env: NodeJS.ProcessEnv = process.env): "java" | "all
   throw new Error(`PULSEWIRE_PEERS must be java or all, got "${value}"`);
 }
 
-/** Whether clients reach the brokers through the simulated Pulsar proxy. */
+/** Whether clients reach the brokers through Apache Pulsar's proxy. */
 export function usesProxy(env: NodeJS.ProcessEnv = process.env): boolean {
   return env["PULSEWIRE_PROXY"] === "1";
 }

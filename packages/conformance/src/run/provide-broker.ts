@@ -5,12 +5,12 @@ import {
   createAdmin,
   isStrict,
   quickStart,
+  startProxy,
 } from "@pulsewire/apache-pulsar";
 import { EmbeddedBroker } from "@pulsewire/broker";
 import type { BrokerName } from "../broker/broker-adapter.ts";
 import { toEmbeddedConfig } from "../broker/embedded-settings.ts";
 import type { SharedBrokerState } from "../broker/shared-broker.ts";
-import { startPulsarProxy } from "../pulsar-proxy/pulsar-proxy.ts";
 import { report, usesProxy } from "./environment.ts";
 import { sharedSettings } from "./profiles.ts";
 
@@ -25,7 +25,10 @@ export async function provideBroker(name: BrokerName): Promise<ProvidedBroker> {
   const broker = await (name === "embedded" ? provideEmbedded() : provideApachePulsar());
   const { state } = broker;
   if (!usesProxy() || state.kind === "missing") return broker;
-  const proxy = await startPulsarProxy({ brokerUrl: state.serviceUrl });
+  const proxy = await startProxy(state, quickStart).catch(async (error: unknown) => {
+    await broker.close();
+    throw error;
+  });
   return {
     state: { ...state, serviceUrl: proxy.serviceUrl, directUrl: state.serviceUrl },
     close: () => proxy.close().then(() => broker.close()),

@@ -4,8 +4,15 @@ import { isAtLeast } from "@pulsewire/apache-pulsar";
 import { type ClientSettings, PulsarClient } from "@pulsewire/client";
 import type { CommandConnect } from "@pulsewire/protocol";
 import { type FaultProxy, startFaultProxy } from "../fault-proxy/fault-proxy.ts";
-import { type PulsarProxy, type PulsarProxyOptions, startPulsarProxy } from "../pulsar-proxy/pulsar-proxy.ts";
+import type { PulsarProxy, PulsarProxyOptions } from "../pulsar-proxy/pulsar-proxy.ts";
+import { startRealProxy } from "../pulsar-proxy/real-proxy.ts";
+import {
+  type SimulatedProxy,
+  type SimulatedProxyOptions,
+  startSimulatedProxy,
+} from "../pulsar-proxy/simulated-proxy.ts";
 import { RawClient } from "../raw/raw-client.ts";
+import { usesProxy } from "../run/environment.ts";
 import { reportLog } from "./log-report.ts";
 import { reportTopic } from "./topic-report.ts";
 
@@ -13,6 +20,7 @@ export interface BehaviourBroker {
   readonly serviceUrl: string;
   /** The broker's own URL, if `serviceUrl` is a proxy's. */
   readonly directUrl?: string | undefined;
+  readonly adminUrl: string;
   readonly admin: PulsarAdmin;
   /** Set for an Apache Pulsar instance that the run started. */
   readonly logFile?: string | undefined;
@@ -48,7 +56,7 @@ export class BehaviourContext<B extends BehaviourBroker> {
     return this.broker.admin;
   }
 
-  /** The broker's URL, also in a run through the simulated Pulsar proxy. */
+  /** The broker's URL, also in a run through Apache Pulsar's proxy. */
   get directUrl(): string {
     return this.broker.directUrl ?? this.broker.serviceUrl;
   }
@@ -91,9 +99,17 @@ export class BehaviourContext<B extends BehaviourBroker> {
     return proxy;
   }
 
-  /** Starts a simulated Pulsar proxy in front of the broker. */
-  async startPulsarProxy(options: Partial<PulsarProxyOptions> = {}): Promise<PulsarProxy> {
-    const proxy = await startPulsarProxy({ brokerUrl: this.directUrl, ...options });
+  /** Starts a Pulsar proxy in front of the broker: the real one in a run through it, and otherwise the simulated one. */
+  async startPulsarProxy(options: PulsarProxyOptions = {}): Promise<PulsarProxy> {
+    if (!usesProxy()) return await this.startSimulatedProxy(options);
+    const proxy = await startRealProxy({ serviceUrl: this.directUrl, adminUrl: this.broker.adminUrl }, options);
+    this.onEnd(() => proxy.close());
+    return proxy;
+  }
+
+  /** For what the real proxy cannot do: act like an old one, or start and stop throttling. */
+  async startSimulatedProxy(options: SimulatedProxyOptions = {}): Promise<SimulatedProxy> {
+    const proxy = await startSimulatedProxy(this.directUrl, options);
     this.onEnd(() => proxy.close());
     return proxy;
   }

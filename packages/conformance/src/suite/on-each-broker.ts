@@ -28,7 +28,7 @@ export type DeclareBehaviour<B extends BehaviourBroker> = (
 
 type DeclareGroup = (behaviour: DeclareBehaviour<OwnBroker>, brokerName: BrokerName) => void;
 
-/** `admin` uses the first running broker. */
+/** `admin` and `adminUrl` use the first running broker. */
 export interface ClusterUnderTest extends BehaviourBroker {
   readonly cluster: OwnCluster;
 }
@@ -123,7 +123,8 @@ export function onOwnCluster(
       declare(
         declarer(title, adapter, () => {
           const cluster = own();
-          return { cluster, serviceUrl: cluster.serviceUrl, admin: firstRunning(cluster).admin };
+          const { adminUrl, admin } = firstRunning(cluster);
+          return { cluster, serviceUrl: cluster.serviceUrl, adminUrl, admin };
         }),
       );
     });

@@ -1,9 +1,12 @@
+// @module-tag proxy
 import { AutoClusterFailover, PulsarClient } from "@pulsewire/client";
 import express from "express";
 import { expect } from "vitest";
 import { post, serve } from "../../src/express/serve.ts";
 import { startFaultProxy } from "../../src/fault-proxy/fault-proxy.ts";
+import type { PulsarProxy, PulsarProxyOptions } from "../../src/pulsar-proxy/pulsar-proxy.ts";
 import { RawClient } from "../../src/raw/raw-client.ts";
+import type { BehaviourBroker, BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { eventually } from "../../src/suite/eventually.ts";
 import { createLockedNamespace } from "../../src/suite/locked-namespace.ts";
 import { onEachBroker } from "../../src/suite/on-each-broker.ts";
@@ -11,7 +14,36 @@ import { nextState } from "../../src/suite/state-changes.ts";
 
 const value = Buffer.from("a");
 
-onEachBroker("behind the simulated Pulsar proxy", (behaviour) => {
+type StartProxy = (context: BehaviourContext<BehaviourBroker>, options?: PulsarProxyOptions) => Promise<PulsarProxy>;
+
+const proxyKinds: Readonly<Record<string, StartProxy>> = {
+  "a current proxy": (context, options) => context.startPulsarProxy(options),
+  "a proxy that hides the error": (context, options) =>
+    context.startSimulatedProxy({ ...options, keepsMetadataErrors: false }),
+};
+
+/** Creates a client that fails over from a proxy to the broker itself, and records the URLs that it switches to. */
+function withFailover(context: BehaviourContext<BehaviourBroker>, proxy: PulsarProxy) {
+  const [primary, secondary] = [{ serviceUrl: proxy.serviceUrl }, { serviceUrl: context.directUrl }];
+  const serviceUrlProvider = new AutoClusterFailover({
+    primary,
+    secondary: [secondary],
+    failoverDelayMs: 0,
+    switchBackDelayMs: 0,
+    checkIntervalMs: 50,
+  });
+  const switches: unknown[] = [];
+  const warn = (_: string, fields?: Readonly<Record<string, unknown>>): void => {
+    if (fields?.["to"] !== undefined) switches.push(fields["to"]);
+  };
+  const client = new PulsarClient({ serviceUrlProvider, logger: { debug() {}, info() {}, warn, error() {} } });
+  context.onEnd(() => client.close());
+  const afterThreeProbes = (): Promise<void> =>
+    eventually(async () => expect(proxy.acceptedConnections).toBeGreaterThan(3));
+  return { client, primary, secondary, serviceUrlProvider, switches, afterThreeProbes };
+}
+
+onEachBroker("behind a Pulsar proxy", (behaviour) => {
   behaviour("the proxy closes a lookup connection on a topic list watch", async (context) => {
     const client = await RawClient.connect((await context.startPulsarProxy()).serviceUrl);
     expect(client.connected?.featureFlags?.supportsTopicWatchers).toBe(false);
@@ -43,13 +75,10 @@ onEachBroker("behind the simulated Pulsar proxy", (behaviour) => {
     expect(proxy.acceptedConnections).toBe(2);
   });
 
-  for (const [proxyKind, keepsMetadataErrors] of [
-    ["a current proxy", true],
-    ["a proxy that hides the error", false],
-  ] as const) {
+  for (const [proxyKind, startProxy] of Object.entries(proxyKinds)) {
     behaviour(`Express stays ready when a request names a missing topic, behind ${proxyKind}`, async (context) => {
       const topic = context.newTopic(await createLockedNamespace(context.admin));
-      const proxy = await context.startPulsarProxy({ keepsMetadataErrors });
+      const proxy = await startProxy(context);
       const url = await serve(
         context,
         (app, pulsar) => {
@@ -66,27 +95,13 @@ onEachBroker("behind the simulated Pulsar proxy", (behaviour) => {
     behaviour(`fails over only while no broker is reachable, behind ${proxyKind}`, async (context) => {
       const network = await startFaultProxy({ target: context.directUrl });
       context.onEnd(() => network.close());
-      const proxy = await context.startPulsarProxy({ via: network.serviceUrl, keepsMetadataErrors });
-      const [primary, secondary] = [{ serviceUrl: proxy.serviceUrl }, { serviceUrl: context.directUrl }];
-      const serviceUrlProvider = new AutoClusterFailover({
-        primary,
-        secondary: [secondary],
-        failoverDelayMs: 0,
-        switchBackDelayMs: 0,
-        checkIntervalMs: 50,
-      });
-      const switches: unknown[] = [];
-      const warn = (_: string, fields?: Readonly<Record<string, unknown>>): void => {
-        if (fields?.["to"] !== undefined) switches.push(fields["to"]);
-      };
-      const client = new PulsarClient({ serviceUrlProvider, logger: { debug() {}, info() {}, warn, error() {} } });
-      context.onEnd(() => client.close());
-      for (const isThrottling of [true, false]) {
-        proxy.isThrottling = isThrottling;
-        const before = proxy.acceptedConnections;
-        await eventually(async () => expect(proxy.acceptedConnections).toBeGreaterThan(before + 2));
-        expect(switches).toEqual([]);
-      }
+      const proxy = await startProxy(context, { via: network.serviceUrl });
+      const { client, primary, secondary, serviceUrlProvider, switches, afterThreeProbes } = withFailover(
+        context,
+        proxy,
+      );
+      await afterThreeProbes();
+      expect(switches).toEqual([]);
       const producer = await client.createProducer({ topic: context.topic });
       for (const [isDown, expected] of [
         [true, secondary],
@@ -101,10 +116,17 @@ onEachBroker("behind the simulated Pulsar proxy", (behaviour) => {
     });
   }
 
+  behaviour("does not fail over from a proxy that throttles lookups", async (context) => {
+    const proxy = await context.startPulsarProxy({ isThrottling: true });
+    const { client, switches, afterThreeProbes } = withFailover(context, proxy);
+    await afterThreeProbes();
+    expect(switches).toEqual([]);
+    expect((await client.checkHealth({ timeoutMs: 500 })).isHealthy).toBe(false);
+  });
+
   behaviour("retries throttled lookups on the same connection", async (context) => {
-    const proxy = await context.startPulsarProxy();
+    const proxy = await context.startSimulatedProxy({ isThrottling: true });
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
-    proxy.isThrottling = true;
     const creating = client.createProducer({ topic: context.topic });
     expect((await client.checkHealth({ timeoutMs: 500 })).isHealthy).toBe(false);
     proxy.isThrottling = false;
@@ -113,9 +135,8 @@ onEachBroker("behind the simulated Pulsar proxy", (behaviour) => {
   });
 
   behaviour("reports a broker that the proxy may not connect to", async (context) => {
-    const proxy = await context.startPulsarProxy();
+    const proxy = await context.startPulsarProxy({ deniesTargets: true });
     const client = context.connect({ serviceUrl: proxy.serviceUrl });
-    proxy.deniesTargets = true;
     const { topics } = await client.checkHealth({
       topics: [context.topic],
       allowMissingTopics: true,

@@ -1,8 +1,7 @@
 import { checkRole, namespacePath } from "@pulsewire/admin";
-import type { Cluster } from "@pulsewire/apache-pulsar";
+import { type Cluster, quickStart, startProxy } from "@pulsewire/apache-pulsar";
 import { type PulsarClient, Schema, TokenAuthentication } from "@pulsewire/client";
 import { describe, expect } from "vitest";
-import { startPulsarProxy } from "../../src/pulsar-proxy/pulsar-proxy.ts";
 import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
 import { createLockedNamespace } from "../../src/suite/locked-namespace.ts";
 import { type ClusterUnderTest, onOwnCluster } from "../../src/suite/on-each-broker.ts";
@@ -17,10 +16,10 @@ function signIn(test: BehaviourContext<ClusterUnderTest>, role: string, proxyUrl
   return test.connect({ serviceUrl: cluster.serviceUrlTls ?? "", tls: { ca: cluster.tls?.caFile }, authentication });
 }
 
-async function startProxy(test: BehaviourContext<ClusterUnderTest>): Promise<string> {
+async function startInFront(test: BehaviourContext<ClusterUnderTest>): Promise<string> {
   const cluster = test.broker.cluster as Cluster;
-  const brokerUrl = `pulsar://${cluster.brokers.map(({ serviceUrl }) => new URL(serviceUrl).host).join(",")}`;
-  const proxy = await startPulsarProxy({ brokerUrl, token: cluster.token("proxy") });
+  const [{ serviceUrl, adminUrl } = test.broker] = cluster.brokers;
+  const proxy = await startProxy({ serviceUrl, adminUrl, tokenSecret: cluster.tokenSecret }, quickStart);
   test.onEnd(() => proxy.close());
   return proxy.serviceUrl;
 }
@@ -35,7 +34,7 @@ onOwnCluster("scalable topics on a secured cluster", secured, (behaviour) =>
       behaviour(`finds the controller ${route}, whichever broker owns the bundle`, async (test) => {
         const { admin } = test;
         const namespace = `public/${test.topic.split("/").at(-1)}`;
-        const serviceUrl = route === "over TLS" ? undefined : await startProxy(test);
+        const serviceUrl = route === "over TLS" ? undefined : await startInFront(test);
         const path = namespacePath(namespace);
         await admin.request("PUT", path, {
           body: { bundles: { numBundles: 1, boundaries: ["0x00000000", "0xffffffff"] } },

@@ -108,22 +108,29 @@ function tlsSettings(ports: BrokerPorts, security: BrokerSecurity): Settings {
 function authenticationSettings(security: BrokerSecurity): Settings {
   const { tokenSecret, users } = security;
   if (tokenSecret === undefined) return {};
-  const providers = [
-    "org.apache.pulsar.broker.authentication.AuthenticationProviderToken",
+  const others = [
     ...(security.authenticateByCertificate
       ? ["org.apache.pulsar.broker.authentication.AuthenticationProviderTls"]
       : []),
     ...(users === undefined ? [] : ["org.apache.pulsar.broker.authentication.AuthenticationProviderBasic"]),
   ];
   return {
-    authenticationEnabled: true,
-    authenticationProviders: providers.join(","),
-    tokenSecretKey: toDataUrl(tokenSecret),
+    ...tokenSettings(tokenSecret, adminRole, others),
     ...(users === undefined ? {} : { basicAuthConf: toDataUrl(passwordFile(users)) }),
-    brokerClientAuthenticationPlugin: "org.apache.pulsar.client.impl.auth.AuthenticationToken",
-    brokerClientAuthenticationParameters: `token:${createToken(tokenSecret, adminRole)}`,
     authorizationEnabled: security.authorization,
     superUserRoles: adminRole,
+  };
+}
+
+/** Returns the settings of a broker or proxy that accepts tokens, and connects to brokers as `role`. */
+export function tokenSettings(secret: Buffer, role: string, otherProviders: readonly string[] = []): Settings {
+  const providers = ["org.apache.pulsar.broker.authentication.AuthenticationProviderToken", ...otherProviders];
+  return {
+    authenticationEnabled: true,
+    authenticationProviders: providers.join(","),
+    tokenSecretKey: toDataUrl(secret),
+    brokerClientAuthenticationPlugin: "org.apache.pulsar.client.impl.auth.AuthenticationToken",
+    brokerClientAuthenticationParameters: `token:${createToken(secret, role)}`,
   };
 }
 

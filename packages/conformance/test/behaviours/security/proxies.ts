@@ -1,11 +1,8 @@
-import { namespacePath } from "@pulsewire/admin";
-import { TokenAuthentication } from "@pulsewire/client";
 import type { CommandConnect } from "@pulsewire/protocol";
 import { expect } from "vitest";
 import type { OwnBroker } from "../../../src/broker/broker-adapter.ts";
 import { errorName } from "../../../src/raw/error-name.ts";
 import { createProducer } from "../../../src/raw/raw-producer.ts";
-import { eventually } from "../../../src/suite/eventually.ts";
 import type { DeclareBehaviour } from "../../../src/suite/on-each-broker.ts";
 
 function connectAs(broker: OwnBroker, role: string, originalPrincipal?: string): CommandConnect {
@@ -21,7 +18,7 @@ function connectAs(broker: OwnBroker, role: string, originalPrincipal?: string):
 }
 
 /** Creates a topic on which these roles may produce. */
-async function createTopicFor({ admin }: OwnBroker, topic: string, roles: readonly string[]): Promise<void> {
+export async function createTopicFor({ admin }: OwnBroker, topic: string, roles: readonly string[]): Promise<void> {
   await admin.topics.createNonPartitionedTopic(topic);
   for (const role of roles) await admin.topics.grantPermission(topic, role, ["produce"]);
 }
@@ -41,51 +38,6 @@ export function proxies(behaviour: DeclareBehaviour<OwnBroker>): void {
     expect(await errorName(alice.request("PRODUCER", { topic: withoutProxy, producerId: 9 }))).toBe(
       "AuthorizationError",
     );
-  });
-
-  behaviour("authenticates and authorizes a client of the simulated proxy", async (context) => {
-    const { broker, topic, connect } = context;
-    await createTopicFor(broker, topic, ["proxy", "alice"]);
-    const { serviceUrl } = await context.startPulsarProxy({ token: broker.token("proxy") });
-    const createWith = (token: string) =>
-      connect({ serviceUrl, authentication: new TokenAuthentication(token) }).createProducer({ topic });
-    await (await createWith(broker.token("alice"))).send({ value: Buffer.from("a") });
-    await expect(createWith(broker.token("bob"))).rejects.toMatchObject({ code: "AUTHORIZATION" });
-    await expect(createWith("invalid")).rejects.toMatchObject({ code: "AUTHENTICATION" });
-  });
-
-  behaviour("demands the proxy's role as a subscription prefix too, unless it is a tenant admin", async (context) => {
-    const { broker, admin, connect } = context;
-    const { serviceUrl } = await context.startPulsarProxy({ token: broker.token("proxy") });
-    const client = connect({ serviceUrl, authentication: new TokenAuthentication(broker.token("alice")) });
-    const createTopic = async (tenant: string, adminRoles: string[]): Promise<string> => {
-      const [namespace, topic] = [`${tenant}/prefixed`, `${tenant}/prefixed/orders`];
-      const allowedClusters = await admin.request("GET", "/admin/v2/clusters");
-      await admin.request("PUT", `/admin/v2/tenants/${tenant}`, { body: { adminRoles, allowedClusters } });
-      await admin.namespaces.createNamespace(namespace);
-      await admin.request("POST", `${namespacePath(namespace)}/subscriptionAuthMode`, { body: "Prefix" });
-      await admin.topics.createNonPartitionedTopic(topic);
-      for (const role of ["proxy", "alice"]) await admin.topics.grantPermission(topic, role, ["consume"]);
-      return topic;
-    };
-    const refused = client.subscribe({ topic: await createTopic("proxy-is-user", []), subscription: "alice" });
-    await expect(refused).rejects.toThrow("like proxy-xxxx");
-    const topic = await createTopic("proxy-is-admin", ["proxy"]);
-    await client.subscribe({ topic, subscription: "alice" });
-    await client.createReader({ topic, startMessageId: "latest" });
-  });
-
-  behaviour("renews an expiring token on its lookup connection to the simulated proxy", async (context) => {
-    const { broker, topic, connect } = context;
-    await createTopicFor(broker, topic, ["proxy", "alice"]);
-    const proxy = await context.startPulsarProxy({ token: broker.token("proxy") });
-    let tokens = 0;
-    const getAuthData = async () => Buffer.from(broker.token("alice", tokens++ === 0 ? { expiresInMs: 3000 } : {}));
-    const client = connect({ serviceUrl: proxy.serviceUrl, authentication: { methodName: "token", getAuthData } });
-    await client.getPartitionsForTopic(topic);
-    await eventually(async () => expect(tokens).toBeGreaterThan(1));
-    await client.getPartitionsForTopic(topic);
-    expect(proxy.acceptedConnections).toBe(1);
   });
 
   behaviour("rejects a CONNECT whose proxy fields do not match its role", async ({ broker, openRaw }) => {
