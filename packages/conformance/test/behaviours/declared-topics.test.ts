@@ -126,7 +126,10 @@ onEachBroker("declared topics", (behaviour) => {
     expect(await admin.declareTopics([{ topic }])).toMatchObject([{ kind: "partitionsRestored", indexes: [1] }]);
     await admin.topics.delete(second);
     const restored = await admin.declareTopics([{ topic, subscriptions: ["keep"] }]);
-    expect(kinds(restored)).toEqual(["partitionsRestored", "subscriptionCreated"]);
+    // Since 5.0.2, the broker copies the subscriptions to a restored partition.
+    const created = context.since("5.0.2") ? [] : ["subscriptionCreated"];
+    expect(kinds(restored)).toEqual(["partitionsRestored", ...created]);
+    if (context.since("5.0.2")) await admin.topics.deleteSubscription(second, "s");
     await publish(context, second, "a");
     expect(kinds(await admin.declareTopics([{ topic, subscriptions: [latest("s")] }]))).toEqual([
       "subscriptionCreated",
