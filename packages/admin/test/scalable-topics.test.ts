@@ -13,11 +13,12 @@ const stats = (subscriptions = {}, segments: object = { 1: ACTIVE }) => ({
 });
 
 /** Answers each listed request with a status or a body. Otherwise reads find nothing, and changes succeed. */
-async function start(answers: Readonly<Record<string, number | object>>) {
+async function start(answers: Readonly<Record<string, number | string | object>>) {
   const { url, requests } = await serve((response) => {
     const { method, url: target = "" } = response.req;
     const answer = answers[`${method} ${target.split("?")[0]}`] ?? (method === "GET" ? 404 : 204);
-    return (typeof answer === "number" ? reply(answer) : reply(200, JSON.stringify(answer)))(response);
+    if (typeof answer === "number") return reply(answer)(response);
+    return reply(200, typeof answer === "string" ? answer : JSON.stringify(answer))(response);
   });
   const warnings: string[] = [];
   const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
@@ -88,4 +89,17 @@ it("creates the other subscriptions of a migration after one fails, and names th
   });
   await expect(topics.migrateToScalable("t")).rejects.toThrow('repeat it now: could not create subscription "a"');
   expect(changes()).toContain(`PUT ${TOPIC}/subscriptions/b?type=STREAM`);
+});
+
+it.each([
+  ["5.0.1", "t%41", "t%41"],
+  ["5.0.2", "t%41", "t%2541"],
+  ["5.0.10", "t%41", "t%2541"],
+  [403, "t@(a+b)", "t@(a+b)"],
+])("on version %s, addresses %s as %s", async (version, name, inPath) => {
+  const { topics } = await start({
+    "GET /admin/v2/brokers/version": version,
+    [`GET /admin/v2/scalable/public/default/${inPath}`]: { epoch: 7, segments: {} },
+  });
+  expect(await topics.getMetadata(name)).toMatchObject({ epoch: 7 });
 });

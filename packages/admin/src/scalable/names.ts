@@ -1,7 +1,9 @@
 // Turns the names of scalable topics and their subscriptions into paths.
-import { InvalidTopicNameError } from "@pulsewire/client";
+import { type CallOptions, InvalidTopicNameError } from "@pulsewire/client";
 import { expectedStreamSubscription, scalableTopicNameProblem } from "@pulsewire/protocol/internal";
+import { Brokers } from "../cluster.ts";
 import { invalidArgument, namespaceSegments, parseAnyTopic, segment } from "../paths.ts";
+import type { WebService } from "../web-service.ts";
 
 export function listPath(namespace: string): string {
   return `/admin/v2/scalable/${namespaceSegments(namespace)}`;
@@ -15,22 +17,33 @@ export function nameProblem(topic: string): string | undefined {
   return scalableTopicNameProblem(localName.replaceAll(/%2e/gi, "."));
 }
 
-/** Returns the path for most routes, on which Pulsar 5.0.1 does not decode the name. @throws InvalidTopicNameError */
-export function scalablePath(topic: string): string {
+/** Returns the path with the name as it is. @throws InvalidTopicNameError */
+export function unescapedPath(topic: string): string {
   const problem = nameProblem(topic);
-  if (problem !== undefined) throw invalidName(topic, `${problem}; Pulsar cannot manage or delete any other`);
+  if (problem !== undefined) throw invalidName(topic, `${problem}; Pulsar 5.0.1 cannot manage or delete any other`);
   const { namespace, localName } = parseAnyTopic(topic);
   return `${listPath(namespace.toString())}/${localName}`;
 }
 
-/** Returns the path for creation, migration and permissions, where the broker decodes the name. */
+/** Returns the path for creation, migration and permissions, where every broker decodes the name. */
 export function escapedPath(topic: string): string {
-  return scalablePath(topic).replace(/[^/]+$/, encodeURIComponent);
+  return unescapedPath(topic).replace(/[^/]+$/, encodeURIComponent);
+}
+
+/**
+ * Returns the path for the other routes, which decode the name only since Pulsar 5.0.2. That matters only for a name
+ * with `%`, where the wrong form addresses another topic.
+ */
+export async function scalablePath(service: WebService, topic: string, call: CallOptions): Promise<string> {
+  const path = unescapedPath(topic);
+  if (!parseAnyTopic(topic).localName.includes("%")) return path;
+  const version = await new Brokers(service).getVersion(call);
+  return /^5\.0\.[01]\b/.test(version) ? path : escapedPath(topic);
 }
 
 /** @throws InvalidTopicNameError */
 export function checkNewName(topic: string): void {
-  scalablePath(topic);
+  unescapedPath(topic);
   if (parseAnyTopic(topic).isPartition) throw invalidName(topic, "a scalable topic must not be named like a partition");
 }
 

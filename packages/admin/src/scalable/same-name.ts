@@ -13,7 +13,7 @@ export async function hasScalable(service: WebService, topic: string, call: Call
   const name = parseAnyTopic(topic).partitionedTopic.toString();
   if (nameProblem(name) !== undefined) return false;
   try {
-    return (await service.send("GET", scalablePath(name), call)).body.includes('"segments"');
+    return (await service.send("GET", await scalablePath(service, name, call), call)).body.includes('"segments"');
   } catch (error) {
     // Older brokers have no such route.
     if (error instanceof PulsarAdminError && (error.status < 500 || error.status === NOT_IMPLEMENTED)) return false;

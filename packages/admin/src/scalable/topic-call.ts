@@ -7,7 +7,7 @@ import { ifPermitted, mapLimited, unlessMissing } from "../requests.ts";
 import type { ScalableSubscriptionStats, ScalableTopicStats } from "../scalable-metadata.ts";
 import { Topics } from "../topics.ts";
 import type { Content, HttpMethod, WebService } from "../web-service.ts";
-import { escapedPath, listPath, scalablePath } from "./names.ts";
+import { escapedPath, listPath, scalablePath, unescapedPath } from "./names.ts";
 
 /** A segment, as the topic's statistics describe it. */
 export interface Segment {
@@ -37,12 +37,13 @@ export class TopicCall {
   readonly options: CallOptions;
   readonly service: WebService;
   readonly classic: Topics;
-  readonly #path: string;
+  #path: Promise<string> | undefined;
 
   /** @param takes the call's options besides `signal` */
   constructor(service: WebService, topic: string, options: CallOptions | undefined, takes?: readonly string[]) {
     this.options = service.callOptions(options, takes);
-    this.#path = scalablePath(topic);
+    // Rejects an invalid name before any request.
+    unescapedPath(topic);
     this.classicName = parseAnyTopic(topic).toString();
     this.name = withDomain("topic", this.classicName);
     this.service = service;
@@ -50,7 +51,7 @@ export class TopicCall {
   }
 
   async send(method: HttpMethod, route: string, content?: Content): Promise<void> {
-    await this.#explain(this.service.send(method, `${this.#path}${route}`, this.options, content));
+    await this.#explain(this.service.send(method, await this.#pathOf(route), this.options, content));
   }
 
   /** Sends a request that creates the topic. */
@@ -58,12 +59,12 @@ export class TopicCall {
     await this.#explain(this.service.send(method, `${escapedPath(this.name)}${route}`, this.options, content));
   }
 
-  get<T>(route: string): Promise<T> {
-    return this.#explain(this.service.json<T>("GET", `${this.#path}${route}`, this.options));
+  async get<T>(route: string): Promise<T> {
+    return await this.#explain(this.service.json<T>("GET", await this.#pathOf(route), this.options));
   }
 
-  policy<T>(route: string): Promise<T | undefined> {
-    return this.#explain(this.service.policy<T>(`${this.#path}${route}`, this.options));
+  async policy<T>(route: string): Promise<T | undefined> {
+    return await this.#explain(this.service.policy<T>(await this.#pathOf(route), this.options));
   }
 
   /** Returns the topic's state, or undefined if the role may not read it. */
@@ -92,6 +93,11 @@ export class TopicCall {
     return new PulsarAdminError(`${action} ${this.name}`, status, reason);
   }
 
+  async #pathOf(route: string): Promise<string> {
+    this.#path ??= scalablePath(this.service, this.name, this.options);
+    return `${await this.#path}${route}`;
+  }
+
   /** Finds the cause of a failure whose status is ambiguous. */
   async #explain<T>(request: Promise<T>): Promise<T> {
     try {
@@ -106,7 +112,7 @@ export class TopicCall {
       }
       // Most routes report a missing topic as this server error.
       if (error.reason.includes("Failed to initialize controller")) {
-        await this.service.send("GET", this.#path, this.options);
+        await this.service.send("GET", await this.#pathOf(""), this.options);
       }
       throw error;
     }
