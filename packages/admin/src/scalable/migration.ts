@@ -26,8 +26,10 @@ export interface Stranded {
 export async function migrateTopic(topic: TopicCall, force: boolean | undefined): Promise<void> {
   if (force !== true) await requireMovable(topic);
   await topic.create("POST", "/migrate", { query: { force } }).catch(async (error: unknown) => {
-    // The broker can also fail after it has written the layout.
-    if (!(error instanceof PulsarAdminError) || !(error.status === 409 || error.status >= 500)) throw error;
+    // The broker can also fail after it has written the layout. Since 5.0.2, a missing partition makes that a 404.
+    if (!(error instanceof PulsarAdminError) || !([404, 409].includes(error.status) || error.status >= 500)) {
+      throw error;
+    }
     const layout = await topic.get<ScalableTopicMetadata>("").catch(() => undefined);
     if (!Object.values(layout?.segments ?? {}).some(({ legacyTopicName }) => legacyTopicName)) throw error;
   });
