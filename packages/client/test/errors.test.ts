@@ -27,6 +27,7 @@ it("recognises errors from another copy of the package, but not other values", (
 describe("fromServerError", () => {
   it.each([
     ['Namespace "a/b" not found', "SERVICE_NOT_READY"],
+    ["Topic persistent://a/b/c not found", "TOPIC_NOT_FOUND"],
     ["Invalid topic name: topic://a/b/c", "INVALID_TOPIC_NAME"],
   ])("unwraps %s from the text of Pulsar's proxy", (message, code) => {
     const serverMessage = `{"errorMsg":"${message}","reqId":7, "remote":"/10.0.0.1:6650", "local":"/10.0.0.2:4000"}`;

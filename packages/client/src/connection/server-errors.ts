@@ -102,8 +102,8 @@ export function fromServerError(
  * `operationTimeoutMs`.
  */
 function hiddenError(relayed: string | undefined): keyof typeof ServerError | undefined {
-  // A broker gives no text when it is asked for the partitions of a missing topic.
-  if (relayed === "") return "TopicNotFound";
+  // Before 5.0, a broker gives no text when it is asked for the partitions of a missing topic.
+  if (relayed === "" || /^Topic \S+ not found$/.test(relayed ?? "")) return "TopicNotFound";
   return relayed?.startsWith("Invalid topic name") === true ? "InvalidTopicName" : undefined;
 }
 
