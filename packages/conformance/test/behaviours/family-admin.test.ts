@@ -103,7 +103,9 @@ onEachBroker("erasing a tenant", (behaviour) => {
     "rejects if a client keeps creating the topic",
     async (context) => {
       const member = familyIn(context).for("acme");
-      await context.connect({ logger: quiet() }).subscribe({ topic: member.name, subscription: "convert" });
+      // The default backoff would grow with each deletion, until every reconnect is slower than a round.
+      const client = context.connect({ logger: quiet(), backoff: { initialMs: 10, maxMs: 20 } });
+      await client.subscribe({ topic: member.name, subscription: "convert" });
       // An unlucky reconnect is slower than a round, and the call then finds nothing.
       await eventually(() => expect(context.admin.topics.erase(member)).rejects.toThrow(/keeps creating/));
     },
