@@ -68,7 +68,7 @@ export class ScalableTopics {
    * cannot be undone. After a failure, call it again at once to complete the migration.
    *
    * Without `force`, it rejects before any change if clients use the old name. It also does so if a subscription cannot
-   * be migrated, because of its name or the caller's role.
+   * be migrated, because of its name or the caller's role. Since Pulsar 5.0.2, only a tenant admin may migrate.
    */
   async migrateToScalable(topic: string, options?: MigrateOptions): Promise<void> {
     checkNewName(topic);

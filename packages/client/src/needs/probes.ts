@@ -106,7 +106,10 @@ export class Probes {
     return this.#produce(reserved, true);
   }
 
-  /** Whether only administrators may register the topic's schemas. */
+  /**
+   * Whether only administrators may register the topic's schemas. Always false since Pulsar 5.0.2, which validates the
+   * schema first. A valid one is no way to ask, because the broker would register it.
+   */
   async refusesNewSchemas(topic: string): Promise<boolean> {
     return (await this.#useSchema(topic, INVALID_SCHEMA))?.message.includes("auto updating is disabled") === true;
   }

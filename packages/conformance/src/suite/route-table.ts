@@ -73,7 +73,9 @@ export function rowFor(version: string, lines: string): string {
     if (!isAtLeast(version, since)) return row;
     const [, sent, earlier = ""] = /^(.*?) -> \d+ ?(.*)$/.exec(row) ?? [];
     if (!body.startsWith("+")) return `${sent} -> ${status} ${body}`;
-    return `${sent} -> ${status} ${JSON.stringify(Object.assign({}, JSON.parse(earlier), JSON.parse(body.slice(1))))}`;
+    const changed = JSON.parse(body.slice(1)) as Record<string, unknown>;
+    const fields = Object.entries({ ...(JSON.parse(earlier) as object), ...changed });
+    return `${sent} -> ${status} ${JSON.stringify(Object.fromEntries(fields.filter(([name]) => changed[name] !== null)))}`;
   }, first);
 }
 

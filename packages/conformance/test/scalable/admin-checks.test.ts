@@ -320,7 +320,7 @@ onEachBroker(
       });
     });
 
-    behaviour("manages a topic whose name only some routes decode", async (context) => {
+    behaviour("manages a topic whose name has an escape", async (context) => {
       const { admin } = context;
       const classic = `${context.topic}@(a+b)%41`;
       await admin.topics.createSubscription(classic, "s", "earliest");
@@ -336,12 +336,12 @@ onEachBroker(
       }
     });
 
-    behaviour("explains that the broker cannot delete a topic with a space in its name", async ({ admin }) => {
+    behaviour("explains that 5.0.1 cannot delete a topic with a space in its name", async ({ admin, since }) => {
       const namespace = `public/spaces-${randomUUID()}`;
       const path = `/admin/v2/scalable/${namespace}/new%20orders`;
       await admin.namespaces.createNamespace(namespace);
       await admin.request("PUT", path);
-      await expect(admin.request("DELETE", path)).rejects.toMatchObject({ code: "NOT_FOUND" });
+      if (!since("5.0.2")) await expect(admin.request("DELETE", path)).rejects.toMatchObject({ code: "NOT_FOUND" });
       await expect(admin.scalableTopics.deleteScalableTopic(`${namespace}/new orders`)).rejects.toMatchObject(
         refusal("INVALID_TOPIC_NAME", "cannot manage or delete"),
       );

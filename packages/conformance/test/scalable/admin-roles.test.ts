@@ -46,7 +46,10 @@ onOwnBroker("managing scalable topics without a superuser", secured, (behaviour)
       code: "AUTHORIZATION",
       message: expect.stringContaining('subscription "s" would miss later messages'),
     });
-    await writer.admin.scalableTopics.migrateToScalable(topic, { force: true });
+    const forcing = writer.admin.scalableTopics.migrateToScalable(topic, { force: true });
+    // Since 5.0.2, a migration needs a tenant admin, who may also create the subscriptions.
+    if (context.since("5.0.2")) return await expect(forcing).rejects.toMatchObject({ code: "AUTHORIZATION" });
+    await forcing;
     expect(writer.warnings).toEqual([expect.stringContaining('could not create subscription "s"')]);
     await signIn(context, "owner").admin.scalableTopics.migrateToScalable(topic);
     expect((await admin.scalableTopics.getStats(topic)).subscriptions["s"]?.uncoveredSegmentIds).toEqual([]);

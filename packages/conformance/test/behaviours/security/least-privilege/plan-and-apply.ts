@@ -390,7 +390,7 @@ export function planAndApply(declare: DeclareBehaviour<OwnBroker>): void {
         'the subscription "s" on orders',
         "the topic orders-s-DLQ",
         'the subscription "s" on orders-s-DLQ',
-        "the schema of orders",
+        ...(context.since("5.0.2") ? [] : ["the schema of orders"]),
       ]),
     );
 
