@@ -120,6 +120,12 @@ onOwnBroker("a plan, on a broker with policies", wildcards, (behaviour, brokerNa
       await site.set("delayedDelivery", { active: false, tickTime: 1000 });
       expect(await site.apply([worker("billing")])).toMatchObject({ problems: [], warnings: [] });
     });
+    behaviour("does not count a running client's brief check as a consumer", async (context) => {
+      const site = await new Site(context, "namespace").create();
+      await site.set("maxConsumersPerTopic|maxConsumers", 1);
+      await consumer("admin", { subscription: "other-temporary-check", subscriptionMode: "NonDurable" }).start(site);
+      expect(await site.apply([consumer("billing")])).toMatchObject({ problems: [] });
+    });
     for (const strategy of SCHEMA_COMPATIBILITY_STRATEGIES) {
       for (const style of ["Avro", "definitions"] as const) {
         behaviour(

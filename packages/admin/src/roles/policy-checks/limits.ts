@@ -1,6 +1,7 @@
 // The limits on each partition's producers, consumers and subscriptions. A list does not say how many instances
 // run, so these checks count one for each role.
 import type { GrantAction } from "@pulsewire/client";
+import { isSideSubscription } from "@pulsewire/client/internal";
 import { domainOf, isScalable } from "@pulsewire/protocol/internal";
 import type { TopicStats } from "../../stats.ts";
 import type { ClusterChange } from "../cluster-change.ts";
@@ -100,7 +101,11 @@ async function* checkLimit(
   const counts = names.flatMap((name) => {
     const { publishers = [], subscriptions = {} } = all.get(name) ?? {};
     const listed = { uses: onPartition(scope.uses, scope, name), declared: onPartition(scope.declared, scope, name) };
-    return count({ ...listed, grants, publishers, subscriptions: new Map(Object.entries(subscriptions)) });
+    // A running client's check is gone in a moment.
+    const lasting = Object.entries(subscriptions).filter(
+      ([each, { isDurable }]) => isDurable || !isSideSubscription(each),
+    );
+    return count({ ...listed, grants, publishers, subscriptions: new Map(lasting) });
   });
   for (const { subject, needed, connected, heldBack } of counts) {
     if (needed > limit) {

@@ -16,6 +16,11 @@ export function sideSubscriptionName({ subscriptionName }: PartitionContext<unkn
   return `${subscriptionName.current}-temporary-${suffix}`;
 }
 
+/** Whether a non-durable subscription is one of a client's brief checks. */
+export function isSideSubscription(name: string): boolean {
+  return /-temporary-(?:check|[\da-f-]{36})$/.test(name);
+}
+
 /** Runs `use` with a temporary subscription that starts at an entry. The consumer's own subscription is not affected. */
 export async function withSideSubscription<R>(
   partition: PartitionContext<unknown>,
