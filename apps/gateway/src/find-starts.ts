@@ -8,7 +8,8 @@ export async function findStarts(client: PulsarClient, topic: string, from: numb
 }
 
 async function findStart(client: PulsarClient, topic: string, startTimestamp: number): Promise<ReaderStart> {
-  await using reader = await client.createReader({ topic, startTimestamp, receiverQueueSize: 1 });
+  // The page starts at the first message that can be read.
+  await using reader = await client.createReader({ topic, startTimestamp, receiverQueueSize: 1, skipListener() {} });
   // Fetched first, so that a message published during the check below is not skipped.
   const last = await reader.getLastMessageId();
   if (await reader.hasMessageAvailable()) {

@@ -37,6 +37,7 @@ import { MessageIterator } from "./receiving/message-iterator.ts";
 import { isServingHandlers } from "./receiving/message-listener.ts";
 import { type MessageTaker, takerOf } from "./receiving/message-taker.ts";
 import { refusalOf, YieldingQueue } from "./receiving/yielding-queue.ts";
+import { SkipReports } from "./skip-reports.ts";
 
 export const CONSUMER_EVENTS: Record<keyof ConsumerEvents, true> = {
   stateChange: true,
@@ -75,6 +76,7 @@ export abstract class BaseConsumer<T> {
   #closeState: "closing" | "closed" | undefined;
   #intercepted: MessageQueue<Message<T>> | undefined;
   #gaps: GapReports | undefined;
+  #skips: SkipReports | undefined;
   #batches: BatchReceiver<T> | undefined;
   #listener: Pick<MessageTaker, "stop"> | undefined;
   #failure: PulsarError | undefined;
@@ -141,6 +143,12 @@ export abstract class BaseConsumer<T> {
     return this.#gaps;
   }
 
+  /** Not part of the public interfaces. */
+  get skips(): SkipReports {
+    this.#skips ??= new SkipReports(this.incoming.queue, this.#emitter, !this.#hasListener && !this.#options.readsOn);
+    return this.#skips;
+  }
+
   /** Resolves once the consumer has closed or failed. */
   get ended(): Promise<void> {
     return this.#ended.promise;
@@ -194,7 +202,9 @@ export abstract class BaseConsumer<T> {
 
   on<K extends keyof ConsumerEvents>(name: K, listener: Listener<ConsumerEvents[K]>, options?: unknown): () => void {
     requireEvent(name, CONSUMER_EVENTS, options);
-    return this.#emitter.on(name, listener);
+    const stop = this.#emitter.on(name, listener);
+    this.#skips?.onListener();
+    return stop;
   }
 
   /** Call last, so that the consumer no longer tracks the messages. */

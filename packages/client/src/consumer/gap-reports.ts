@@ -31,15 +31,15 @@ export class GapReports {
     this.#logger = logger;
   }
 
-  /** Whether the next read rejects. */
+  /** Whether the next read rejects, for a gap or a skipped message. */
   get isPending(): boolean {
-    return this.#reads.isInterrupted;
+    return this.#reads.interruptions.length > 0;
   }
 
   /** The listener also gets the gaps that no read has rejected with yet. */
   listen(listener: Listener<ReaderGap | SuspectedGap>): () => void {
     const stop = this.#emitter.on("gap", listener);
-    for (const { gap } of this.#reads.withdrawInterruptions()) this.#emitter.emit("gap", gap);
+    for (const { gap } of this.#reads.withdrawInterruptions(isGap).filter(isGap)) this.#emitter.emit("gap", gap);
     return stop;
   }
 
@@ -57,9 +57,11 @@ export class GapReports {
 
   /** Call when a partition seeks. */
   forget(topic: string): void {
-    for (const error of this.#reads.withdrawInterruptions()) if (error.topic !== topic) this.#reads.interrupt(error);
+    this.#reads.withdrawInterruptions((error) => isGap(error) && error.topic === topic);
   }
 }
+
+const isGap = (error: unknown): error is GapError => error instanceof GapError;
 
 function toError(gap: ReaderGap): GapError {
   const message =

@@ -130,7 +130,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#interception = ConsumerInterception.of(options.interceptors, owner ?? this, context.logger);
     this.#deliveries = new Deliveries(partition, acks, () => this.#receiverQueue, this.#interception, discard);
     partition.deadLetters = this.#deliveries.deadLetters;
-    this.#receiverQueue = new ReceiverQueue(partition, this.#deliveries, discard, settings);
+    const parent = owner instanceof BaseConsumer ? owner : this;
+    this.#receiverQueue = new ReceiverQueue(partition, this.#deliveries, discard, settings, parent);
     this.#queue = this.#receiverQueue.queue;
     this.#incoming = {
       queue: this.#queue,
@@ -143,7 +144,6 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#transactionalAcks = new TransactionalAcks(partition, this.#acknowledger, this.#deliveries);
     this.#reconsumeLater = new ReconsumeLater(partition, this, this.#queue, this.#deliveries.deadLetters);
     if (checksGaps(partition)) {
-      const parent = owner instanceof BaseConsumer ? owner : this;
       this.#receiverQueue.gaps = new GapCheck(partition, this.#receiverQueue, () => parent.gaps);
       this.#receiverQueue.gaps.moveTo(settings.start ?? EARLIEST);
     }
@@ -660,6 +660,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#position.moveTo(position);
     this.#firstChunk.moveTo(position);
     this.#receiverQueue.gaps?.onSeek(position);
+    this.#receiverQueue.skips?.forget(this.topic);
     this.#deliveries.invalidate("seek");
     // Do not filter by timestamp: the broker resolves it, possibly by its own clock.
     this.#receiverQueue.moveTo(position.kind === "time" ? EARLIEST : position);

@@ -89,7 +89,7 @@ export class ConsumerReader<T> implements Reader<T> {
 
   hasMessageAvailable(call?: CallOptions): Promise<boolean> {
     const check = this.#consumer.hasMessageAvailable(call);
-    // A loop must not end before the read that reports a gap.
+    // A loop must not end before the read that reports a gap or a skipped message.
     return ignoreRejection(check.then((isAvailable) => isAvailable || this.#consumer.gaps.isPending));
   }
 

@@ -106,6 +106,8 @@ export class KeyRangeConsumer<T> extends PartitionConsumer<T> {
       start,
       autoAcknowledge: true,
     });
+    // An unreadable entry may be outside the ranges. The reader reports the others.
+    scanner.on("unreadableMessage", () => {});
     try {
       await scanner.open(this.closeSignal);
       while (this.queuedMessages === 0 && (await scanner.hasMessageAvailable({ signal: this.closeSignal }))) {

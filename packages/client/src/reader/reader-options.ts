@@ -84,7 +84,10 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   readonly schema?: Schema<T> | undefined;
   /** Receives every message. When set, `readNext()` and iteration are not allowed. */
   readonly readerListener?: ReaderListener<T> | undefined;
-  /** Called for each entry that the reader skips. Unlike an event listener, it also covers the time while the reader opens. */
+  /**
+   * Called for each entry that the reader skips. Without it or an `unreadableMessage` listener, one read rejects with
+   * ChecksumError, CryptoError or InvalidMessageError. Beyond 100 pending errors, the client warns instead.
+   */
   readonly skipListener?: Listener<SkippedEntry> | undefined;
   /** Whether to read the compacted topic, which has only the latest message per key. Default false. */
   readonly readCompacted?: boolean | undefined;
@@ -104,8 +107,8 @@ export interface ReaderSettings<T = Uint8Array> extends MessageLimits {
   /** Supplies the private keys for encrypted messages. None by default. */
   readonly cryptoKeyReader?: CryptoKeyReader | undefined;
   /**
-   * How to handle a message that cannot be decrypted. `FAIL` (the default) and `DISCARD` skip it. `CONSUME` delivers it
-   * still encrypted, like the consumer option.
+   * How to handle a message that cannot be decrypted. `FAIL` (the default) rejects one read or calls `skipListener`.
+   * `DISCARD` skips it, and `CONSUME` delivers it still encrypted.
    */
   readonly cryptoFailureAction?: ConsumerCryptoFailureAction | undefined;
   /**

@@ -41,7 +41,7 @@ export interface Reader<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
 
   /**
    * Resolves with the next message. Rejects with TimeoutError, the signal's reason, AlreadyClosedError or the error
-   * that failed the reader. Without a `gap` listener, it also rejects once with GapError after deleted messages.
+   * that failed the reader. Unless a listener gets them, it also rejects once for deleted or unreadable messages.
    */
   readNext(options?: ReceiveOptions): Promise<Message<T>>;
 
@@ -50,8 +50,8 @@ export interface Reader<T> extends AsyncIterable<Message<T>>, AsyncDisposable {
    * producer. Queries the broker if needed, then waits for the next entry, which may be unreadable. If the broker has
    * one but sends nothing for a second, resolves with true. Rejects with TimeoutError, NotConnectedError or the broker's error.
    *
-   * An unreadable entry or an incomplete chunked message at the end of a topic does not count. Give `readNext()` a
-   * `timeoutMs` if it must never wait.
+   * An entry that the reader skips counts only if a read will reject for it. Give `readNext()` a `timeoutMs` if it must
+   * never wait.
    */
   hasMessageAvailable(call?: CallOptions): Promise<boolean>;
 

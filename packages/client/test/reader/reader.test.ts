@@ -368,7 +368,7 @@ describe("hasMessageAvailable", () => {
     const broker = new FakeConsumerBroker();
     const { entries, last } = topics[name];
     setLast(broker, last);
-    const reader = await broker.read();
+    const reader = await broker.read({ skipListener() {} });
     const values = readAll(reader);
     await reactions();
     broker.connection.deliver(...entries);
@@ -381,7 +381,7 @@ describe("hasMessageAvailable", () => {
   ])("is false if the last entry arrives later and is %s", async (_, entry) => {
     const broker = new FakeConsumerBroker();
     setLast(broker, { entryId: 0 });
-    const reader = await broker.read();
+    const reader = await broker.read({ skipListener() {} });
     const answer = reader.hasMessageAvailable();
     expect(await outcome(answer)).toBe("pending");
     broker.connection.deliver(entry);

@@ -1,5 +1,5 @@
 import type { Clock } from "@pulsewire/protocol/internal";
-import type { GapError, PulsarError } from "../../errors.ts";
+import type { PulsarError } from "../../errors.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import { AsyncQueue } from "../receiving/async-queue.ts";
 import type { TakeOptions } from "../receiving/waiters.ts";
@@ -44,17 +44,17 @@ export class FanInQueue<M, S extends MessageSource<M> = MessageSource<M>> {
     return this.#callers.closedWith;
   }
 
-  get isInterrupted(): boolean {
-    return this.#callers.isInterrupted;
+  get interruptions(): readonly PulsarError[] {
+    return this.#callers.interruptions;
   }
 
   /** Rejects the oldest pending receive, or else the next one. */
-  interrupt(error: GapError): void {
+  interrupt(error: PulsarError): void {
     this.#callers.interrupt(error);
   }
 
-  withdrawInterruptions(): readonly GapError[] {
-    return this.#callers.withdrawInterruptions();
+  withdrawInterruptions(test: (error: PulsarError) => boolean): readonly PulsarError[] {
+    return this.#callers.withdrawInterruptions(test);
   }
 
   add(source: S): void {

@@ -12,7 +12,7 @@ export interface MessageLimits {
    * Maximum number of chunked messages being assembled at once, per partition. Beyond it the oldest is evicted, and
    * redelivered to a consumer later. Default 1000, or 10 with `autoAckOldestChunkedMessageOnQueueFull`; at least 1.
    *
-   * A reader skips an evicted message. On Exclusive and Failover, the redelivery waits until another chunked message is
+   * To a reader, it is unreadable. On Exclusive and Failover, the redelivery waits until another chunked message is
    * complete, unreadable or overdue. With expiry turned off, that can take until the next reconnect.
    */
   readonly maxPendingChunkedMessages?: number | undefined;

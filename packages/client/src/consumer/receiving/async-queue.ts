@@ -1,12 +1,12 @@
 import type { Clock } from "@pulsewire/protocol/internal";
 import { rejected } from "@pulsewire/protocol/internal";
-import type { GapError, PulsarError } from "../../errors.ts";
+import type { PulsarError } from "../../errors.ts";
 import { RingQueue } from "../../util/ring-queue.ts";
 import { type TakeOptions, Waiters } from "./waiters.ts";
 
 export type MessageQueue<M> = Pick<AsyncQueue<M>, "tryTake" | "take" | "closedWith">;
 
-export type Interruptible = Pick<AsyncQueue<unknown>, "isInterrupted" | "interrupt" | "withdrawInterruptions">;
+export type Interruptible = Pick<AsyncQueue<unknown>, "interruptions" | "interrupt" | "withdrawInterruptions">;
 
 export type MessageStore<M> = Pick<RingQueue<M>, "length" | "push" | "peek" | "shift" | "at" | "clear">;
 
@@ -25,7 +25,7 @@ export class AsyncQueue<M> {
   readonly #watchers: Waiters<void>;
   #closedWith: PulsarError | undefined;
   /** Each rejects one receive, before any message is delivered. */
-  #interruptions: GapError[] | undefined;
+  #interruptions: PulsarError[] | undefined;
 
   /**
    * @param onTaken called as each message is delivered
@@ -71,20 +71,29 @@ export class AsyncQueue<M> {
     return this.#interruptions !== undefined;
   }
 
+  get interruptions(): readonly PulsarError[] {
+    return this.#interruptions ?? [];
+  }
+
   /** Rejects the oldest pending receive, or else the next one. */
-  interrupt(error: GapError): void {
+  interrupt(error: PulsarError): void {
     if (this.#waiters.size > 0) this.#waiters.rejectFirst(error);
     else this.#interruptions = [...(this.#interruptions ?? []), error];
   }
 
-  withdrawInterruptions(): readonly GapError[] {
-    const errors = this.#interruptions ?? [];
-    this.#interruptions = undefined;
-    return errors;
+  withdrawInterruptions(test: (error: PulsarError) => boolean): readonly PulsarError[] {
+    const errors = this.interruptions;
+    const others = errors.filter((error) => !test(error));
+    this.#interruptions = others.length > 0 ? others : undefined;
+    return errors.filter(test);
   }
 
   peek(): M | undefined {
     return this.#messages.peek();
+  }
+
+  peekLast(): M | undefined {
+    return this.length === 0 ? undefined : this.#messages.at(this.length - 1);
   }
 
   forEach(visit: (message: M) => void): void {

@@ -63,6 +63,7 @@ export class ChunkCollector {
   readonly #discard: Discard;
   /** Undefined for a reader, which cannot go back. */
   readonly #negativeAcks: NegativeAcks | undefined;
+  readonly #onSkipped: (event: ChunksDiscarded) => void;
   readonly #assembler: ChunkedMessageAssembler;
   readonly #policy: ChunkPolicy;
   /** By uuid, oldest first. A message's record is either here or in one of the next two maps. */
@@ -82,10 +83,12 @@ export class ChunkCollector {
     discard: Discard,
     negativeAcks: NegativeAcks | undefined,
     receiver: ReceiverState,
+    onSkipped: (event: ChunksDiscarded) => void,
   ) {
     this.#partition = partition;
     this.#discard = discard;
     this.#negativeAcks = negativeAcks;
+    this.#onSkipped = onSkipped;
     this.#policy = CHUNK_POLICIES[partition.options.subscriptionType];
     const records = { incomplete: this.#incomplete, released: this.#released };
     this.timeouts = new ChunkTimeouts(partition, receiver, this.#policy, records, this.#onOverdue.bind(this));
@@ -327,11 +330,13 @@ export class ChunkCollector {
   }
 
   #report(event: ChunksDiscarded): void {
-    const { context, source, emitter } = this.#partition;
+    const { context, source, emitter, autoAcknowledge } = this.#partition;
     const { reason, isAcknowledged } = event;
     if (reason !== "restarted" && reason !== "gap") {
       context.logger.warn("dropped an incomplete chunked message", { topic: source.topic, reason, isAcknowledged });
     }
+    // In the other cases, the message began before the start, was never sent in full, or is redelivered.
+    if (reason === "invalid" || (reason === "evicted" && autoAcknowledge && !isAcknowledged)) this.#onSkipped(event);
     emitter.emit("chunksDiscarded", event);
   }
 

@@ -3,6 +3,7 @@ import type { Message } from "../../message.ts";
 import { hasCode } from "../../util/has-code.ts";
 import { type DiagnosedConsumer, isReceiveObserved, receiveWithDiagnostics } from "../diagnostics.ts";
 import { ignoreRejection } from "../promises.ts";
+import { isSkipRejection } from "../skip-reports.ts";
 import type { MessageQueue } from "./async-queue.ts";
 
 /** Iterates over a queue until close or abort. An already queued message costs only one resolved promise. */
@@ -54,7 +55,7 @@ export class MessageIterator<T> implements AsyncIterableIterator<Message<T>> {
       const message = await this.#queue.take({ signal });
       return { done: false, value: message };
     } catch (error) {
-      if (hasCode(error, "GAP")) throw error;
+      if (hasCode(error, "GAP") || isSkipRejection(error)) throw error;
       this.#isDone = true;
       if (!signal.aborted && !hasCode(error, "ALREADY_CLOSED")) throw error;
       return { done: true, value: undefined };

@@ -83,7 +83,7 @@ export class RejectedEntries<T> {
       for (const chunk of whole?.chunks.slice(0, -1) ?? []) void this.#discard(reason, chunk);
       void this.#discard(reason, unreadable);
     }
-    this.#sink.onUnreadable(unreadable, whole?.chunks);
+    this.#sink.onUnreadable({ ...unreadable, publishTime: decoded?.metadata.publishTime }, whole?.chunks);
   }
 
   /**

@@ -18,6 +18,8 @@ export interface UnreadableEntry {
   /** Permits to release. */
   readonly permits: number;
   readonly redeliveryCount: number;
+  /** Unknown if the metadata is damaged. */
+  readonly publishTime?: Int64 | undefined;
 }
 
 /** The errors that no setting or retry can fix. Only these make an entry a dead letter. */

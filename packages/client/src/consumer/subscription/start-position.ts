@@ -107,6 +107,12 @@ export class StartFilter {
     if (!this.#isDurable) this.firstIndexOf(ledger, entry, Number.NEGATIVE_INFINITY);
   }
 
+  /** Whether an unreadable entry precedes the start. @param publishTime undefined if it is unknown */
+  isBeforeStart(ledger: Int64, entry: Int64, publishTime: Int64 | undefined): boolean {
+    if (publishTime === undefined && Number.isFinite(this.#publishTime)) return false;
+    return this.firstIndexOf(ledger, entry, publishTime ?? 0) === Number.POSITIVE_INFINITY;
+  }
+
   #isAfterEnd(ledger: Int64, entry: Int64): boolean {
     const end = this.#end;
     return end !== undefined && (compareInt64(ledger, end.ledger) || compareInt64(entry, end.entry)) > 0;
