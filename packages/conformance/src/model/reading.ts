@@ -124,6 +124,8 @@ export class Reading {
       ...readOptions(context),
       ...(seeks ? { startMessageId: MessageId.earliest } : options),
       ...(step.how === "listener" && { readerListener: onMessage }),
+      // Some messages are unreadable on purpose.
+      skipListener: () => {},
       topic: context.topic,
       receiverQueueSize: step.queueSize,
       properties: { queueSize: String(step.queueSize) },
