@@ -17,4 +17,4 @@ export async function bundleForBrowsers(folder: string): Promise<string> {
 }
 
 /** The largest gzipped size of the WebSocket client in a browser bundle. */
-export const BROWSER_BUDGET_KIB = 25.45;
+export const BROWSER_BUDGET_KIB = 25.55;

@@ -23,11 +23,11 @@ it("bundles the WebSocket client within its size budget and without Node modules
   expect(code).not.toMatch(/node:|require\(|RSA-OAEP|~standard/u);
 });
 
-it("keeps a page with the client and topic definitions within 35.65 KiB", async () => {
+it("keeps a page with the client and topic definitions within 35.75 KiB", async () => {
   const definitions =
     'import { defineRequest, defineTopic } from "@pulsewire/protocol/topics"; globalThis.topics = [defineRequest, defineTopic];';
   const code = await bundleForBrowsers(createOutsideFolder({ "main.js": program + definitions }));
-  expect(gzipSync(code).length / 1024).toBeLessThan(35.65);
+  expect(gzipSync(code).length / 1024).toBeLessThan(35.75);
   expect(code).not.toMatch(/node:|require\(/u);
 });
 

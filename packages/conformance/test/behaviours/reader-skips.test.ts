@@ -99,6 +99,18 @@ const PATHS: [string, object, (scene: ReturnType<typeof sceneOf>) => Promise<unk
     },
   ],
   [
+    "is logged by a WebSocket reader without a listener",
+    { seen: ["a", "b"], warnings: ["PULSEWIRE_GAP"] },
+    async ({ context, client, logger, start, see }) => {
+      const { url, close } = await serveGateway({ client });
+      context.onEnd(close);
+      const pages = connectWebSocket(context, { serviceUrl: url.replace("http", "ws"), logger });
+      const reader = await pages.createReader(start);
+      see(await reader.readNext());
+      see(await reader.readNext());
+    },
+  ],
+  [
     "is named by `pulsewire read`, which continues",
     CONTINUES,
     async ({ context, seen }) => {

@@ -20,7 +20,7 @@ export interface ReaderGap {
 /** Events emitted by a reader. */
 export interface ReaderEvents {
   readonly stateChange: StateChange;
-  /** Messages may be missing. Emitted before the next message is returned. The reader continues. */
+  /** Messages may be missing. Emitted before the next message is returned, or else logged. The reader continues. */
   readonly gap: ReaderGap;
   /** The base64 ids of entries that the Pulsewire gateway could not read. Emitted when the next message arrives. */
   readonly skipped: readonly string[];
