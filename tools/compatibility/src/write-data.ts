@@ -4,6 +4,7 @@ import { mock } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { Schema } from "@pulsewire/client";
 import { TransactionFinisher } from "../../../packages/broker/dist/esm/transaction/transaction-finisher.js";
+import { assignedProducerName } from "./assigned-name.ts";
 import { HOUR_MS, NAMESPACE, type OpenBroker, openBroker, TOPICS, text, topic } from "./open-broker.ts";
 
 const inBatches = { batchingEnabled: true, batchingMaxMessages: 3, batchingMaxPublishDelayMs: 1000 };
@@ -20,10 +21,13 @@ export async function writeData(dataDir: string, target: string, nowMs: number):
     await writeMessages(first);
     await writeCursors(first);
     await writeTopicState(first);
+    // The broker stores a counter in each run that names a producer.
+    await assignedProducerName(first.broker.serviceUrl, topic("plain"));
   }
   await using second = await openBroker(dataDir, nowMs);
   // This run ends in a crash, so this producer is missing from the deduplication snapshot.
   await (await second.produce("deduplicated", { name: "replayed" })).send({ ...text("second"), sequenceId: 7 });
+  await assignedProducerName(second.broker.serviceUrl, topic("deduplicated"));
   second.broker.deleteTopic(topic("deleted"));
   paths.push(await writeTransactions(second));
   // The log is ordered, so this receipt means that everything before it is stored.

@@ -10,7 +10,8 @@ const KINDS = {
   option: /(?<=readonly )\w+(?=\??:)/gu,
   flag: /(?<![\w-])--[a-z][\w-]+/gu,
   "declared flag": /(?<=(?:[oO]ption\(|= \[)\s*"(?:-\w, )?)--?[\w-]+/gu,
-  "code, command or value": /(?<=")[\w.-]+(?=")/gu,
+  // The package's own version is no name.
+  "code, command or value": /(?<=")(?!\d+\.\d+\.\d+")[\w.-]+(?=")/gu,
   name: /\w+[A-Z_]\w*/gu,
 };
 
