@@ -54,6 +54,7 @@ import { ReceivedMessage } from "./receiving/received-message.ts";
 import { ReceiverQueue } from "./receiving/receiver-queue.ts";
 import { refusalOf } from "./receiving/yielding-queue.ts";
 import { ClosedTopicRecovery } from "./subscription/closed-topic-recovery.ts";
+import { CompactedLoad } from "./subscription/compacted-load.ts";
 import { FailoverRole } from "./subscription/failover-role.ts";
 import { FirstChunkSearch } from "./subscription/first-chunk-search.ts";
 import { checksGaps, GapCheck } from "./subscription/gap-check.ts";
@@ -144,6 +145,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     this.#transactionalAcks = new TransactionalAcks(partition, this.#acknowledger, this.#deliveries);
     this.#reconsumeLater = new ReconsumeLater(partition, this, this.#queue, this.#deliveries.deadLetters);
     if (checksGaps(partition)) {
+      if (settings.followsOriginals)
+        this.#receiverQueue.load = new CompactedLoad(partition, (after) => this.#switchRead(after));
       this.#receiverQueue.gaps = new GapCheck(partition, this.#receiverQueue, () => parent.gaps);
       this.#receiverQueue.gaps.moveTo(settings.start ?? EARLIEST);
     }
@@ -266,14 +269,11 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   }
 
   resubscribe(): boolean {
-    const { connection, session, consumerId, clock } = this.#partition;
+    const { connection, session, consumerId } = this.#partition;
     if (connection === undefined || session.state !== "ready") return true;
     if (!this.#deliveries.negativeAcks.isEmpty) return false;
     const error = new NotConnectedError("resubscribing to return prefetched messages", this.errorContext);
-    this.#resubscribeTimer = clock.setTimeout(() => {
-      this.#resubscribeTimer = undefined;
-      if (session.state === "reconnecting") this.reportState({ state: "reconnecting", error });
-    }, RESUBSCRIBE_MS);
+    this.#stayReady(error);
     this.#deliveries.acks.flush();
     this.#onDisconnected(error);
     this.#hasReturnedMessages = true;
@@ -282,6 +282,22 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     };
     connection.request("CLOSE_CONSUMER", { consumerId }, this.errorContext).then(reconnect, reconnect);
     return true;
+  }
+
+  #switchRead(after: MessageId | undefined): void {
+    const reason = "resubscribing to change between compacted and original entries";
+    this.#stayReady(new NotConnectedError(reason, this.errorContext));
+    this.#position.skipOnDisconnect(after);
+    this.#partition.resubscribe(reason, true);
+  }
+
+  /** Reports the next disconnect only if it lasts. */
+  #stayReady(error: PulsarError): void {
+    const { session, clock } = this.#partition;
+    this.#resubscribeTimer = clock.setTimeout(() => {
+      this.#resubscribeTimer = undefined;
+      if (session.state === "reconnecting") this.reportState({ state: "reconnecting", error });
+    }, RESUBSCRIBE_MS);
   }
 
   /** See {@link Incoming.stopDelivery}. Not part of the public API. */
@@ -458,7 +474,8 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
   seek(target: SeekArgument, given?: CallOptions): Promise<void> {
     const call = optionsOrRefusal("seek()", given);
     if (call instanceof Refusal) return call.promise;
-    return publicCall(call?.signal, () => this.#seeker.seek(target, call?.signal));
+    const run = (): Promise<void> => this.#seeker.seek(target, call?.signal);
+    return publicCall(call?.signal, () => this.#receiverQueue.load?.seek(run) ?? run());
   }
 
   getLastMessageId(given?: CallOptions): Promise<MessageId> {
@@ -593,6 +610,7 @@ export class PartitionConsumer<T> extends BaseConsumer<T> implements Consumer<T>
     });
     await registerConsumerSchema(declaredSchema(partition), target, declare);
     await this.#position.onSubscribed(connection, request);
+    if (this.#receiverQueue.load) await this.#receiverQueue.load.onSubscribed(connection, request);
   }
 
   #onAttemptFailed(error: PulsarError): void {

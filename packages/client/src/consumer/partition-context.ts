@@ -39,6 +39,8 @@ export interface PartitionConsumerOptions<T> {
   readonly acknowledgesSkipped?: boolean | undefined;
   /** Keeps prefetched messages at a disconnect, because the broker may delete its copies. Only for a non-durable subscription. */
   readonly keepsQueue?: boolean | undefined;
+  /** Ends a compacted read at the first entry that is newer than the subscription, and continues with the originals. */
+  readonly followsOriginals?: boolean | undefined;
   /** Called when a message is queued because no receive is pending. */
   readonly onAvailable?: (() => void) | undefined;
   /** The user-facing parent consumer, if any. */
@@ -47,8 +49,8 @@ export interface PartitionConsumerOptions<T> {
 
 /** The identity, options and connection that the parts of one partition's consumer share. */
 export class PartitionContext<T> {
-  /** Omits the application's callbacks, which only the consumer itself calls. */
-  readonly options: Omit<ResolvedConsumerOptions<T>, "messageListener" | "interceptors">;
+  /** Omits the application's callbacks, which only the consumer itself calls. `CompactedLoad` changes `readCompacted`. */
+  options: Omit<ResolvedConsumerOptions<T>, "messageListener" | "interceptors">;
   readonly context: ConsumerContext;
   readonly clock: Clock;
   readonly consumerId: number;
@@ -148,11 +150,11 @@ export class PartitionContext<T> {
     return epoch !== this.source.positionEpoch && epoch !== undefined && this.#pastEpochs.has(epoch);
   }
 
-  /** Closes the consumer on the broker and subscribes again. */
-  resubscribe(reason: string): void {
+  /** Closes the consumer on the broker and subscribes again. @param isExpected skips the backoff */
+  resubscribe(reason: string, isExpected = false): void {
     const { session, consumerId, errorContext } = this;
     session.connection?.request("CLOSE_CONSUMER", { consumerId }, errorContext).catch(() => {});
-    session.reconnect(new NotConnectedError(reason, errorContext));
+    session.reconnect(new NotConnectedError(reason, errorContext), { isExpected });
   }
 
   fetchStats(): Promise<BrokerConsumerStats> {

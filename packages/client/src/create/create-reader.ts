@@ -125,6 +125,7 @@ function toConsumerOptions<T>(
     hasGeneratedName,
     memoryAccount,
     peeks,
+    followsOriginals,
     ...shared
   } = options;
   return resolveConsumerOptions<T>(

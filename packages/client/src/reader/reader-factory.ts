@@ -11,6 +11,7 @@ import { startIdOf } from "./reader-start.ts";
 export function readerFactory<T>({
   start,
   keyHashRanges,
+  followsOriginals,
   startMessageIdInclusive: isInclusive,
 }: ResolvedReaderOptions<T>): PartitionFactory<T> {
   // A start timestamp is applied with a seek before any message is delivered.
@@ -23,7 +24,7 @@ export function readerFactory<T>({
       const position: StartPosition = isLater ? { kind: "earliest" } : positionOf(parts.options.topic);
       const rollbackSec = start.kind === "rollback" && !isLater ? start.durationSec : undefined;
       const place = { start: position, startMessageRollbackDurationSec: rollbackSec };
-      const settings = { ...parts, ...place, autoAcknowledge: true, keepsQueue: true };
+      const settings = { ...parts, ...place, autoAcknowledge: true, keepsQueue: true, followsOriginals };
       const consumer = keyHashRanges
         ? new KeyRangeConsumer(settings, keyHashRanges)
         : new ReaderPartitionConsumer(settings);

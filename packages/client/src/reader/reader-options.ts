@@ -142,6 +142,8 @@ export interface ResolvedReaderOptions<T>
   /** Whether the user chose neither the subscription's name nor its prefix. */
   readonly hasGeneratedName: boolean;
   readonly peeks?: boolean | undefined;
+  /** Set for a table view of a compacted topic. See `CompactedLoad`. */
+  readonly followsOriginals?: boolean | undefined;
   readonly [READS_ON]?: true;
   readonly memoryAccount?: MemoryAccount | undefined;
 }

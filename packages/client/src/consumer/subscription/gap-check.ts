@@ -20,8 +20,9 @@ const DELAY_FACTOR = 3;
 /** Older brokers can report a marker as their last message. */
 const EXACT_BROKERS = /^Pulsar Server\s*[4-9]\./;
 
-/** The receiver queue methods that the check uses. */
+/** The parts of the receiver queue that the check uses. */
 export interface CheckedQueue {
+  readonly load: { readonly isFollowing: boolean } | undefined;
   hasPermits(): boolean;
   /** Resolves once the application has taken every queued message, or they were dropped. */
   untilEmpty(): Promise<void>;
@@ -48,6 +49,8 @@ export class GapCheck {
   #witnesses: readonly EntryPosition[] = [];
   /** A position whose ledger is closed, so that another search would find the same. */
   #searchedFrom: EntryPosition | undefined;
+  /** The position at which the broker last reported an empty partition. */
+  #emptyAt: EntryPosition | undefined;
   /** Whether the broker has left out an entry, or is known to have transactions. */
   #hasHiddenEntries = false;
   /** The number of commit markers that probably follow the position. */
@@ -117,7 +120,8 @@ export class GapCheck {
       if (!isAfter(next, position)) return undefined;
       const isSameLedger = ledger === position.ledger;
       if (!isSameLedger || Number(entry) !== Number(position.entry) + 1) {
-        const mayBeGap = this.#isResumed || (!isSameLedger && this.#witnesses.some((each) => isAfter(next, each)));
+        const mayBeGap =
+          this.#isResumed || (!isSameLedger && (this.#isStrict || this.#witnesses.some((each) => isAfter(next, each))));
         if (mayBeGap) return this.#hold(this.#checkJump(position, next));
         this.#hasHiddenEntries ||= isSameLedger;
       }
@@ -144,6 +148,13 @@ export class GapCheck {
     if (this.#witnesses.length > 0) this.#schedule(QUIET_MS);
   }
 
+  /** Call when the broker reports no last message. A compaction may have replaced unread ones. */
+  onEmpty(): void {
+    if (!this.#isStrict) return;
+    this.#isResumed ||= this.#position !== this.#emptyAt;
+    this.#emptyAt = this.#position;
+  }
+
   /** Looks for a gap that no message follows. Never rejects. */
   async checkEnd(): Promise<void> {
     const position = this.#position;
@@ -154,9 +165,14 @@ export class GapCheck {
       return this.#checking;
     const { end, isDeleted } = found;
     const isProven = isDeleted && this.#witnesses.some((each) => !isAfter(each, end));
-    const isSkipped = entriesUpTo(position, end) > this.#markers;
+    const isSkipped = this.#isStrict ? isAfter(end, position) : entriesUpTo(position, end) > this.#markers;
     if (isProven || (isDeleted && isSkipped && this.#isResumed)) await this.#hold(this.#reportGap(end, isProven));
     else if (isDeleted || !isAfter(end, position)) this.#isResumed = false;
+  }
+
+  /** A table view that reads the originals reloads at any doubt, because the compacted topic has what it may have missed. */
+  get #isStrict(): boolean {
+    return this.#queue.load?.isFollowing === true;
   }
 
   get #isWaitingForEntry(): boolean {
@@ -195,14 +211,18 @@ export class GapCheck {
     const witness = this.#witnesses.find(({ ledger }) => ledger < next.ledger);
     // A stored witness was skipped on purpose, as by a TTL. If the broker does not say, it is still missing.
     const isProven = witness !== undefined && !(await this.#probes.isStored(witness).catch(() => false));
-    const isSuspected = !isProven && this.#isResumed && (await this.#hasSkipped(position, end).catch(() => false));
+    const isSuspected = !isProven && (await this.#hasSkipped(position, end).catch(() => this.#isStrict));
     if (epoch !== this.#epoch) return;
     if (isProven || isSuspected) await this.#reportGap(end, isProven);
     else this.#advance(end);
   }
 
-  /** Whether entries have disappeared during a disconnect. They need not have been messages. */
+  /** Whether entries may have disappeared. They need not have been messages. */
   async #hasSkipped(position: EntryPosition, end: EntryPosition): Promise<boolean> {
+    // Brokers delete whole ledgers from the start, so nothing is missing while they store the position's.
+    if (this.#isStrict && position.ledger !== end.ledger)
+      return isAfter(await this.#probes.cursorAt(MessageId.earliest), position);
+    if (!this.#isResumed) return false;
     // A compaction also removes the tombstones that the reader has yet to see.
     if (this.#partition.options.readCompacted && entriesUpTo(position, end) > this.#markers) return true;
     if (position.ledger === end.ledger) return false;

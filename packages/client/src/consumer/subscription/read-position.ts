@@ -37,6 +37,8 @@ export class ReadPosition<T> {
   #rollbackSec: number | undefined;
   /** The id that replaced "latest" or a time. */
   #pinned: StartPosition | undefined;
+  /** Replaces the read position at the next disconnect. */
+  #skipTo: StartPosition | undefined;
   /** The cached end of the topic, which can save a request. */
   #topicEnd: CommandGetLastMessageIdResponse | undefined;
 
@@ -81,7 +83,15 @@ export class ReadPosition<T> {
   async getLastMessageId(): Promise<MessageId> {
     const { isPersistent, source, errorContext } = this.#partition;
     if (!isPersistent) throw new NotSupportedError("a non-persistent topic has no last message id", errorContext);
-    return toLastMessageId(await fetchTopicEnd(this.#partition), source.partitionIndex, source.topic);
+    const { load, gaps } = this.#receiverQueue;
+    // A table view may switch to the originals during the request.
+    const { readCompacted } = this.#partition.options;
+    const last = toLastMessageId(await fetchTopicEnd(this.#partition), source.partitionIndex, source.topic);
+    if (load === undefined) return last;
+    // A table view must learn of a gap before its refresh() resolves.
+    if (last.entry < 0) gaps?.onEmpty();
+    await gaps?.checkEnd();
+    return readCompacted ? await load.withTombstones(last) : last;
   }
 
   /** A page's server takes the result as a position. So from then on, even an empty partition has a history to check. */
@@ -200,6 +210,11 @@ export class ReadPosition<T> {
     else if (start === undefined) seen.onStart(cursor, 0);
   }
 
+  /** Makes the next subscription begin after an entry. Call just before the disconnect. */
+  skipOnDisconnect(after: MessageId | undefined): void {
+    this.#skipTo = after && toStartPosition(after, false);
+  }
+
   /** Call before dropping prefetched messages. @param isSeeking whether a seek caused the disconnect */
   onDisconnected(isSeeking: boolean): void {
     this.#topicEnd = undefined;
@@ -220,7 +235,8 @@ export class ReadPosition<T> {
     history?.seen.onUnread(
       Math.min(clock.now(), this.#receiverQueue.queue.peek()?.publishTime ?? Number.POSITIVE_INFINITY),
     );
-    const position = this.#receiverQueue.reconnectPosition;
+    const position = this.#skipTo ?? this.#receiverQueue.reconnectPosition;
+    this.#skipTo = undefined;
     if (position === undefined) {
       // A timestamp position resubscribes from the earliest message and needs the filter. A seek keeps the cursor.
       if (!isSeeking) this.#receiverQueue.filterFrom(this.#start);

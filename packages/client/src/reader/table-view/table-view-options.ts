@@ -79,11 +79,13 @@ export function resolveTableViewOptions<T>(options: TableViewOptions<T>, random:
   const reader = collect(problems, () => resolveReaderOptions<T>({ ...given, ...FIXED_OPTIONS }, random));
   if (reader === undefined || problems.length > 0) throw new InvalidConfigurationError("table view options", problems);
   const isPersistent = parseTopic(options.topic).isPersistent;
+  const isCompacted = isRequired && isPersistent;
   return {
-    // Brokers reject readCompacted on non-persistent topics.
-    reader: { ...reader, readCompacted: isPersistent, peeks: true },
+    // Brokers reject readCompacted on non-persistent topics. Following the originals can cause a reload, which would
+    // lose keys without compaction.
+    reader: { ...reader, readCompacted: isPersistent, peeks: true, followsOriginals: isCompacted },
     isPersistent,
-    requireCompaction: isRequired && isPersistent,
+    requireCompaction: isCompacted,
     unreadableMessageListener: listener,
   };
 }

@@ -1,0 +1,226 @@
+// @module-tag long-on-pulsar
+import { Schema } from "@pulsewire/client";
+import { encodeCommand } from "@pulsewire/protocol";
+import { expect } from "vitest";
+import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
+import type { FaultProxy } from "../../src/fault-proxy/fault-proxy.ts";
+import { pass } from "../../src/fault-proxy/frame-hook.ts";
+import type { BehaviourContext } from "../../src/suite/behaviour-context.ts";
+import { compact } from "../../src/suite/compact.ts";
+import { eventually } from "../../src/suite/eventually.ts";
+import { onEachBroker } from "../../src/suite/on-each-broker.ts";
+
+const schema = Schema.string;
+
+async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0) {
+  const { admin, broker, topic, connect } = context;
+  if (partitions > 0) await admin.topics.createPartitionedTopic(topic, partitions);
+  else await admin.topics.createNonPartitionedTopic(topic);
+  const names = partitions > 0 ? Array.from({ length: partitions }, (_, at) => `${topic}-partition-${at}`) : [topic];
+  for (const name of names) await admin.topics.createSubscription(name, "__compaction", "earliest");
+  const partition = names.at(-1) ?? topic;
+  const direct = connect();
+  const producer = await direct.createProducer({ topic: partition, schema, batchingType: "MixedKeys" });
+  const proxy = await context.startProxy();
+  const client = connect({ serviceUrl: proxy.serviceUrl, backoff: { initialMs: 5, maxMs: 20 } });
+  const sent: string[] = [];
+  proxy.onFrame(({ type }) => {
+    if (type === "SUBSCRIBE" || type === "SEEK") sent.push(type);
+    return pass;
+  });
+  const unload = () => admin.topics.unload(partition);
+  return {
+    direct,
+    producer,
+    proxy,
+    unload,
+    count: (type: string) => sent.filter((each) => each === type).length,
+    send: (key: string, value: string | null = "1") => producer.send({ key, value }),
+    open: () => client.createTableView({ topic, schema, receiverQueueSize: 1 }),
+    compact: () => compact(admin, partition),
+    deleteOriginals: async () => {
+      await unload();
+      await compact(admin, partition);
+      await eventually(async () => {
+        await fetch(`${broker.adminUrl}/admin/v2/${partition.replace("://", "/")}/trim`, { method: "POST" });
+        expect((await admin.topics.getInternalStats(partition)).ledgers).toHaveLength(1);
+      });
+    },
+  };
+}
+
+type Stage = Awaited<ReturnType<typeof setUp>>;
+
+function disconnect(proxy: FaultProxy): () => void {
+  proxy.refuse(true);
+  proxy.cutAll();
+  return () => proxy.refuse(false);
+}
+
+function withholdPermits(proxy: FaultProxy): () => void {
+  let withheld: (() => void)[] = [];
+  const checks = new Set<unknown>();
+  const stop = proxy.onFrame(({ command, connection, bytes }) => {
+    if (command.type === "SUBSCRIBE") {
+      if (command.body.subscription.includes("-temporary-")) checks.add(command.body.consumerId);
+      // Permits end with their subscription.
+      else withheld = [];
+    }
+    if (command.type !== "FLOW" || checks.has(command.body.consumerId)) return pass;
+    const copy = Buffer.from(bytes);
+    withheld.push(() => connection.inject("toBroker", copy));
+    return { kind: "drop" };
+  });
+  return () => {
+    stop();
+    for (const forward of withheld) forward();
+  };
+}
+
+const DELAYS = { disconnected: disconnect, behind: withholdPermits };
+
+/** Each deletes a key, adds the key "last", and compacts the topic. */
+const DELETIONS: Record<string, (stage: Stage) => Promise<unknown>> = {
+  "between two messages": async (stage) => {
+    await stage.send("deleted", null);
+    await stage.send("last").then(stage.compact);
+  },
+  "inside a batch": async (stage) => {
+    await stage.producer.sendMany([
+      { key: "deleted", value: null },
+      { key: "last", value: "1" },
+    ]);
+    await stage.compact();
+  },
+  "the last message": async (stage) => {
+    await stage.send("last");
+    await stage.send("deleted", null).then(stage.compact);
+  },
+  "at the end of a ledger": async (stage) => {
+    await stage.send("deleted", null).then(stage.unload);
+    await stage.send("last").then(stage.compact);
+  },
+  "in a deleted ledger": async (stage) => {
+    await stage.send("deleted", null).then(stage.deleteOriginals);
+    await stage.send("last");
+  },
+  "deleted with all other originals": async (stage) => {
+    await stage.send("last");
+    await stage.send("deleted", null).then(stage.deleteOriginals).then(stage.unload);
+  },
+};
+
+onEachBroker("a table view that a compaction overtakes", (behaviour, broker) => {
+  for (const [state, delay] of Object.entries(DELAYS)) {
+    for (const [place, remove] of Object.entries(DELETIONS)) {
+      for (const since of ["its load", "an update"]) {
+        // Apache Pulsar 4.0 sends nothing to a compacted read that resumes in a deleted ledger, until the next publish.
+        const isStalled =
+          place === "deleted with all other originals" && state === "disconnected" && since === "its load";
+        if (isStalled && broker.name !== "embedded") continue;
+        behaviour(
+          `drops a key whose tombstone was ${place}, if it was ${state} since ${since}`,
+          async (context) => {
+            const stage = await setUp(context);
+            await stage.send("deleted");
+            const view = await stage.open();
+            if (since === "an update") await stage.send("deleted", "2").then(() => view.refresh());
+            const resume = delay(stage.proxy);
+            for (const key of ["first", "second"]) await stage.send(key);
+            await remove(stage);
+            resume();
+            await view.refresh();
+            expect([...view.keys()].toSorted()).toEqual(["first", "last", "second"]);
+          },
+          undefined,
+          place === "inside a batch" && state === "behind" ? [] : ["long"],
+        );
+      }
+    }
+  }
+
+  behaviour("drops a key whose tombstone was all that it missed", async (context) => {
+    const stage = await setUp(context);
+    await stage.send("kept").then(() => stage.send("deleted"));
+    const view = await stage.open();
+    const resume = disconnect(stage.proxy);
+    await stage.send("deleted", null).then(stage.compact).then(resume);
+    await view.refresh();
+    expect([...view.keys()]).toEqual(["kept"]);
+  });
+
+  behaviour("keeps the compacted keys of every partition when it reloads", async (context) => {
+    const stage = await setUp(context, 2);
+    await Promise.all([stage.send("old"), stage.send("deleted")]).then(stage.deleteOriginals);
+    await stage.send("loaded");
+    const view = await stage.open();
+    await stage.send("followed").then(() => view.refresh());
+    const resume = disconnect(stage.proxy);
+    await stage.send("missed");
+    await stage.send("deleted", null).then(stage.deleteOriginals);
+    resume();
+    await view.refresh();
+    expect([...view.keys()].toSorted()).toEqual(["followed", "loaded", "missed", "old"]);
+  });
+
+  behaviour("stops reloading if the originals are gone after every load", async (context) => {
+    const stage = await setUp(context);
+    const { ledger: ledgerId, entry: entryId } = await stage.send("old");
+    await stage.send("other").then(stage.deleteOriginals);
+    await stage.send("new");
+    // Makes each load end in the deleted ledger, as if it had taken that long.
+    let isEnd = false;
+    stage.proxy.onFrame(({ command }) => {
+      if (command.type === "SUBSCRIBE") isEnd = command.body.subscription.endsWith("-temporary-check");
+      if (command.type !== "GET_LAST_MESSAGE_ID_RESPONSE" || !isEnd) return pass;
+      const body = { ...command.body, consumerMarkDeletePosition: { ledgerId, entryId } };
+      return { kind: "replace", bytes: [encodeCommand("GET_LAST_MESSAGE_ID_RESPONSE", body)] };
+    });
+    const view = await stage.open();
+    expect([[...view.keys()].toSorted(), stage.count("SEEK")]).toEqual([["new", "old", "other"], 2]);
+  });
+});
+
+onEachBroker("a table view that has loaded", (behaviour) => {
+  behaviour("stays ready, and reports each later change once and no earlier one", async (context) => {
+    const stage = await setUp(context);
+    await stage.send("kept");
+    await stage.send("brief");
+    await stage.send("brief", null).then(stage.compact);
+    const view = await stage.open();
+    const events: unknown[] = [];
+    view.on("stateChange", (event) => events.push(event));
+    view.on("historyChange", (event) => events.push(event));
+    view.listen((change) => events.push(change));
+    const changes = ["1", "2", null, "3"].map((value) => ({ key: "new", value }));
+    for (const { key, value } of changes) await stage.send(key, value);
+    await view.refresh();
+    expect([events, stage.count("SEEK")]).toEqual([changes, 0]);
+  });
+
+  behaviour("does not reload for a new ledger", async (context) => {
+    const { send, open, unload, count } = await setUp(context);
+    await send("loaded");
+    const view = await open();
+    await send("followed").then(() => view.refresh());
+    await unload();
+    await send("later").then(() => view.refresh());
+    expect([view.size, count("SEEK")]).toEqual([3, 0]);
+  });
+
+  behaviour("sends no requests because of aborted transactions", async (context) => {
+    const { direct, producer, send, open, count } = await setUp(context);
+    await send("loaded");
+    const view = await open();
+    await send("followed").then(() => view.refresh());
+    const before = count("SUBSCRIBE");
+    for (const key of ["first", "second"]) {
+      const transaction = await direct.newTransaction();
+      await producer.send({ key: "aborted", value: "1" }, { transaction });
+      await transaction.abort();
+      await send(key);
+      await eventually(async () => expect(view.has(key)).toBe(true));
+    }
+    expect([view.has("aborted"), count("SUBSCRIBE"), count("SEEK")]).toEqual([false, before, 0]);
+  });
+});
