@@ -52,6 +52,9 @@ export interface TableView<T> extends ReadonlyMap<string, T>, AsyncDisposable {
   /**
    * Calls `action` after each future change, once per message and in order per key. Its errors are logged. Returns a
    * function that stops listening.
+   *
+   * The view reloads if it may have missed a message, as at the first update after the broker has deleted the ledger
+   * that it last read. `action` then gets only the latest value of each key that changed during the reload.
    */
   listen(action: (change: TableChange<T>) => unknown): () => void;
 
