@@ -22,7 +22,7 @@ const OTHER_TOOLS_FLAGS = Object.values({
   "npm start": "--pulsar",
   node: "--conditions --disable-warning --env-file --import --network-family-autoselection-attempt-timeout",
   v8: "--expose-gc --no-expose-gc --max-old-space-size --max-old-space-size-percentage --max-semi-space-size",
-  "pulsar-admin": "--all-version --enable --global",
+  "pulsar-admin": "--all-version --disable --enable --global",
   curl: "--http2 --noproxy",
   deno: "--allow-all --allow-sys",
   esbuild: "--banner --bundle --format --platform",
