@@ -13,3 +13,9 @@ export async function deleteTopics(admin: PulsarAdmin): Promise<void> {
   await Promise.all(partitioned.map((topic) => admin.topics.deletePartitionedTopic(topic, { force: true })));
   await Promise.all((await listTopics(admin)).map((topic) => admin.topics.delete(topic, { force: true })));
 }
+
+/** Does the same for scalable topics, which need Pulsar 5. */
+export async function deleteScalableTopics({ scalableTopics }: PulsarAdmin): Promise<void> {
+  for (const topic of await scalableTopics.listScalableTopics(namespace))
+    await scalableTopics.deleteScalableTopic(topic, { force: true });
+}

@@ -9,7 +9,7 @@ import {
   type SharedPulsar,
 } from "@pulsewire/apache-pulsar";
 import { afterAll, beforeAll, describe, expect, inject, it } from "vitest";
-import { deleteTopics, listTopics } from "../../src/delete-topics.ts";
+import { deleteScalableTopics, deleteTopics, listTopics } from "../../src/delete-topics.ts";
 import {
   type FoundProgram,
   findPrograms,
@@ -57,8 +57,7 @@ async function runOn(version: string, programs: readonly FoundProgram[]): Promis
       try {
         await expectSuccess(program, pulsar);
       } finally {
-        // The programs for scalable topics have different topic names.
-        if (!needsPulsar5(program)) await deleteTopics(pulsar.admin);
+        await (needsPulsar5(program) ? deleteScalableTopics : deleteTopics)(pulsar.admin);
       }
     });
   });
