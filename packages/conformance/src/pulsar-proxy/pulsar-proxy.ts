@@ -1,4 +1,4 @@
-/** What tests need of Apache Pulsar's proxy, and get from both the real and the simulated one. */
+/** The interface that tests use for both the real and the simulated Pulsar proxy. */
 export interface PulsarProxy {
   readonly serviceUrl: string;
   /** Number of client connections accepted so far, including closed ones. */
