@@ -20,7 +20,8 @@ const subscribing = ({ topic }: Context) =>
   ({ topic, subscription: crypto.randomUUID(), subscriptionInitialPosition: "Earliest" }) as const;
 const reading = ({ topic }: Context) => ({ topic, startMessageId: "earliest" }) as const;
 const readingAsDropIn = ({ topic }: Context) => ({ topic, startMessageId: MessageId.earliest() });
-const batchReceivePolicy = { maxNumMessages: 1 };
+/** With the default timeout, a slow broker would give an empty batch. */
+const batchReceivePolicy = { maxNumMessages: 1, timeoutMs: 30_000 };
 
 const consumer = (context: Context) => context.connect().subscribe({ ...subscribing(context), batchReceivePolicy });
 const reader = (context: Context) => context.connect().createReader(reading(context));
