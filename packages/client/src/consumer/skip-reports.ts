@@ -1,13 +1,14 @@
 import type { TypedEmitter } from "@pulsewire/protocol/internal";
-import { ChecksumError, CryptoError, InvalidMessageError, type PulsarError } from "../errors.ts";
+import { ChecksumError, CryptoError, InvalidMessageError } from "../errors.ts";
 import type { ChunksDiscarded, ConsumerEvents, UnreadableMessage } from "./consumer.ts";
 import type { Interruptible } from "./receiving/async-queue.ts";
 
-/** A message that cannot be delivered, with the event that reports it. */
-export type Skip = { readonly error: PulsarError } & (
-  | { readonly name: "unreadableMessage"; readonly event: UnreadableMessage }
-  | { readonly name: "chunksDiscarded"; readonly event: ChunksDiscarded }
-);
+/** A message that cannot be delivered. */
+export interface Skip {
+  readonly event: UnreadableMessage;
+  /** Set for a chunked message that could not be assembled. */
+  readonly chunks?: ChunksDiscarded;
+}
 
 /** A skipped entry holds no permit, so an idle reader could collect a whole topic of them. */
 const MAX_PENDING = 100;
@@ -34,8 +35,26 @@ export class SkipReports {
     this.#rejectsReads = rejectsReads;
   }
 
-  hasListener({ name }: Skip): boolean {
-    return this.#emitter.hasListeners(name) || this.#emitter.hasListeners("unreadableMessage");
+  /**
+   * Returns whether a listener gets the skip. The partition emits the skip's own event. Chunks without a listener for
+   * that become an `unreadableMessage`.
+   */
+  passToListener(skip: Skip): boolean {
+    if (skip.chunks !== undefined && !this.#emitter.hasListeners("chunksDiscarded")) this.#emit(skip);
+    return this.#hasListener(skip);
+  }
+
+  #hasListener({ chunks }: Skip): boolean {
+    const emitter = this.#emitter;
+    return (
+      emitter.hasListeners("unreadableMessage") || (chunks !== undefined && emitter.hasListeners("chunksDiscarded"))
+    );
+  }
+
+  #emit({ event, chunks }: Skip): void {
+    const emitter = this.#emitter;
+    if (chunks !== undefined && emitter.hasListeners("chunksDiscarded")) emitter.emit("chunksDiscarded", chunks);
+    else emitter.emit("unreadableMessage", event);
   }
 
   /**
@@ -59,16 +78,16 @@ export class SkipReports {
 
   /** A new listener also gets the skips that no read has rejected with yet. */
   onListener(): void {
-    const isHeard = (skip: Skip | undefined): skip is Skip => skip !== undefined && this.hasListener(skip);
+    const isHeard = (skip: Skip | undefined): skip is Skip => skip !== undefined && this.#hasListener(skip);
     const errors = this.#reads.withdrawInterruptions((error) => isHeard(skipsByRejection.get(error)));
     const held = this.#takeHeld(({ skip }) => isHeard(skip));
     const skips = [...errors.map((error) => skipsByRejection.get(error)), ...held.map(({ skip }) => skip)];
-    for (const { name, event } of skips.filter(isHeard)) this.#emitter.emit(name, event);
+    for (const skip of skips.filter(isHeard)) this.#emit(skip);
   }
 
   /** Call when a partition drops its queued messages. It reads the entries behind them again. */
   onDropped(topic: string): void {
-    this.#takeHeld(({ skip }) => skip.error.topic === topic);
+    this.#takeHeld(({ skip }) => skip.event.error.topic === topic);
   }
 
   /** Call when a partition seeks. */
@@ -83,7 +102,7 @@ export class SkipReports {
   }
 
   #interrupt(skip: Skip): void {
-    const { code, message, topic, cause } = skip.error;
+    const { code, message, topic, cause } = skip.event.error;
     const ErrorClass = code === "CRYPTO" ? CryptoError : code === "CHECKSUM" ? ChecksumError : InvalidMessageError;
     const key = code === "CRYPTO" ? "Give the reader a cryptoKeyReader with the private key, or set" : "Set";
     const text =

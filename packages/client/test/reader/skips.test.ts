@@ -10,6 +10,13 @@ const bad = (entry: number) => damaged(single(entry, "b"));
 const encrypted = (entry: number) =>
   single(entry, "b", { metadata: { encryptionKeys: [{ key: "k", value: Buffer.from("k") }] } });
 const large = (entry: number) => single(entry, "b", { metadata: { compression: 1, uncompressedSize: 2 ** 30 } });
+/** With room for one incomplete message, "v" evicts "u". */
+const interleaved = [
+  chunk(1, "u", 0, PARTS),
+  chunk(2, "v", 0, PARTS),
+  chunk(3, "v", 1, PARTS),
+  chunk(4, "u", 1, PARTS),
+];
 
 /** Returns a broker whose topic ends at that entry, and the warnings that its clients print. */
 function setUp(entryId: number) {
@@ -40,12 +47,7 @@ describe("a message that a reader skips", () => {
     ["cannot be decrypted", [encrypted(1), single(2, "c")], ["CRYPTO", "c"], {}],
     ["ends the topic", [bad(1), large(2)], ["CHECKSUM", "INVALID_MESSAGE"], {}],
     ["is damaged despite DISCARD", [encrypted(1), bad(2)], ["CHECKSUM"], { cryptoFailureAction: "DISCARD" }],
-    [
-      "is evicted",
-      [chunk(1, "u", 0, PARTS), chunk(2, "v", 0, PARTS), chunk(3, "v", 1, PARTS), chunk(4, "u", 1, PARTS)],
-      ["INVALID_MESSAGE", "xy"],
-      { maxPendingChunkedMessages: 1 },
-    ],
+    ["is evicted", interleaved, ["INVALID_MESSAGE", "xy"], { maxPendingChunkedMessages: 1 }],
   ] as const)("rejects one read, in order, if it %s", async (_, entries, expected, options) => {
     const { broker } = setUp(entries.length);
     const reader = await broker.read(options);
@@ -71,6 +73,23 @@ describe("a message that a reader skips", () => {
     reader.on("unreadableMessage", ({ messageId }) => ids.push(messageId.entry));
     broker.connection.deliver(bad(3));
     expect([await readAll(reader), ids]).toEqual([["a"], [0, 2, 3]]);
+  });
+
+  describe.each(["before", "after"])("as chunks, with listeners added %s they arrive", (when) => {
+    it.each([
+      [["unreadableMessage"], "unreadableMessage"],
+      [["chunksDiscarded"], "chunksDiscarded"],
+      [["chunksDiscarded", "unreadableMessage"], "chunksDiscarded"],
+    ] as const)("goes to one of %j", async (names, expected) => {
+      const { broker, warnings } = setUp(3);
+      const reader = await broker.read({ maxPendingChunkedMessages: 1 });
+      const deliver = () => broker.connection.deliver(...interleaved.slice(0, 3));
+      const heard: string[] = [];
+      if (when === "after") deliver();
+      for (const name of names) reader.on(name, () => heard.push(name));
+      if (when === "before") deliver();
+      expect([await readAll(reader), heard, warnings]).toEqual([["xy"], [expected], []]);
+    });
   });
 
   it.each([

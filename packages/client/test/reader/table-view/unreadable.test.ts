@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { TableView, UnreadableTableMessage } from "../../../src/reader/table-view/table-view.ts";
 import { Schema } from "../../../src/schema/schema.ts";
-import { damaged, single } from "../../consumer/entries.ts";
+import { chunk, damaged, single } from "../../consumer/entries.ts";
 import { outcome } from "../../test-kit.ts";
 import { keyed, TableFixture } from "./table-view-fixture.ts";
 
@@ -33,6 +33,7 @@ const READS_OF_KEYS: Reads = {
 const withCode = (code: string): Error => expect.objectContaining({ code });
 const encryptionKeys = [{ key: "k", value: Buffer.alloc(8) }];
 const encrypted = single(1, "?", { metadata: { partitionKey: "a", encryptionKeys } });
+const invalidChunk = chunk(1, "u", 0, ["x", "y"], { metadata: { totalChunkMsgSize: -1 } });
 
 describe("a key whose newest value is unreadable", () => {
   const entries = [keyed(0, "a", "1"), keyed(1, "a", "!"), keyed(2, "b", "2")];
@@ -75,6 +76,7 @@ describe("a key whose newest value is unreadable", () => {
 describe.each([
   ["cannot be decrypted", encrypted, "CRYPTO", { cryptoFailureAction: "DISCARD" }],
   ["is damaged", damaged(keyed(1, "a", "2")), "INVALID_MESSAGE", { unreadableMessageListener: () => {} }],
+  ["is an invalid chunk", invalidChunk, "INVALID_MESSAGE", { unreadableMessageListener: () => {} }],
 ] as const)("an entry that %s", (_, entry, code, skipping) => {
   const [remedy = ""] = Object.keys(skipping);
 
