@@ -14,6 +14,8 @@ const BACKLOG = 8;
 /** Longer than a time slice. */
 const WORK_MS = 21;
 
+const work = (): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WORK_MS);
+
 /** Returns a function that tells the current turn of the event loop. */
 function countTurns(context: Context): () => number {
   let turn = 0;
@@ -32,7 +34,7 @@ function busyHandler(context: Context) {
   const done = new Deferred<number>();
   const call = (): void => {
     turns.push(currentTurn());
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WORK_MS);
+    work();
     if (turns.length < BACKLOG) return;
     done.resolve(Math.max(...turns.map((turn) => turns.filter((other) => other === turn).length)));
   };
@@ -107,6 +109,31 @@ onEachBroker("the event loop", (behaviour) => {
     expect(await done).toBe(1);
     await view.close();
     await expectLaterRefusals(context, () => iterate({ messages: () => view.changes() }));
+  });
+
+  behaviour("runs while a loop polls an empty topic without waiting", async (context) => {
+    const { connect, topic } = context;
+    const now = { timeoutMs: 0 };
+    const consumer = await connect().subscribe({ topic, subscription: "s" });
+    const reader = await connect().createReader({ topic, startMessageId: "earliest" });
+    const page = await connectWebSocket(context).subscribe({ topic, subscription: "page" });
+    const pageReader = await connectWebSocket(context).createReader({ topic, startMessageId: "earliest" });
+    const polls = {
+      "receive()": () => consumer.receive(now),
+      "batchReceive()": () => consumer.batchReceive(now),
+      "readNext()": () => reader.readNext(now),
+      "a WebSocket consumer's receive()": () => page.receive(now),
+      "a WebSocket reader's readNext()": () => pageReader.readNext(now),
+    };
+    const currentTurn = countTurns(context);
+    for (const [way, poll] of Object.entries(polls)) {
+      const first = currentTurn();
+      for (let call = 0; call < 4; call++) {
+        await poll().catch(() => {});
+        work();
+      }
+      expect(currentTurn(), way).toBeGreaterThan(first);
+    }
   });
 
   behaviour("runs after each refusal of a loop that subscribes again", async (context) => {

@@ -71,6 +71,8 @@ export class BatchReceiver<T> {
       if (batch.length === 0 && error !== this.#timeoutError) throw error;
       return batch;
     }
+    // Also for an empty batch, or a loop that never waits would keep messages from arriving.
+    this.#slice.start();
     return this.#take();
   }
 
