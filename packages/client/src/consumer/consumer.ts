@@ -31,7 +31,7 @@ export interface UnreadableMessage {
 export interface ChunksDiscarded {
   readonly messageIds: readonly MessageId[];
   readonly reason: string;
-  /** True if the chunks were acknowledged and the message is lost, false if they will be redelivered. */
+  /** True if the chunks were acknowledged and the message is lost, false if they stay on the subscription. */
   readonly isAcknowledged: boolean;
 }
 
@@ -51,6 +51,7 @@ export interface ConsumerEvents {
   readonly activeConsumerChange: { readonly isActive: boolean };
   /** The topic is terminated and all its messages have been delivered and acknowledged. */
   readonly endOfTopic: { readonly topic: string };
+  /** Without a `chunksDiscarded` listener, this includes a chunked message that is invalid, or that a reader evicts. */
   readonly unreadableMessage: UnreadableMessage;
   /** The `messageListener` threw or rejected. */
   readonly listenerError: { readonly messageId: MessageId; readonly topic: string; readonly error: unknown };

@@ -1,5 +1,6 @@
 import type { UnreadableMessage } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
+import { asUnreadable } from "../consumer/receiving/skipped-entries.ts";
 import { ReaderTableView } from "../reader/table-view/reader-table-view.ts";
 import { requireCompaction } from "../reader/table-view/require-compaction.ts";
 import type { ResolvedTableViewOptions } from "../reader/table-view/table-view-options.ts";
@@ -18,11 +19,15 @@ export async function createTableView<T>(
   // One partition may deliver entries while another still connects.
   const early: UnreadableMessage[] = [];
   let view: ReaderTableView<T> | undefined;
-  const reader = await createReader(options.reader, context, signal, (created) =>
-    created.on("unreadableMessage", (entry) =>
-      view === undefined ? early.push(entry) : view.onUnreadableEntry(entry),
-    ),
-  );
+  const onUnreadable = (entry: UnreadableMessage | undefined): void => {
+    if (entry === undefined) return;
+    if (view === undefined) early.push(entry);
+    else view.onUnreadableEntry(entry);
+  };
+  const reader = await createReader(options.reader, context, signal, (created) => {
+    created.on("unreadableMessage", onUnreadable);
+    created.on("chunksDiscarded", (chunks) => onUnreadable(asUnreadable(chunks)));
+  });
   view = new ReaderTableView(reader, context, options.unreadableMessageListener);
   for (const entry of early.splice(0)) view.onUnreadableEntry(entry);
   try {

@@ -4,7 +4,7 @@ import { type Int64, MessageId, ValidationError } from "@pulsewire/protocol";
 import { InvalidMessageError, type PulsarError } from "../../errors.ts";
 import { operatorLogOf } from "../../faults/background-faults.ts";
 import { isDefaultLogger } from "../../faults/default-logger.ts";
-import type { ChunksDiscarded } from "../consumer.ts";
+import type { ChunksDiscarded, UnreadableMessage } from "../consumer.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import type { Skip } from "../skip-reports.ts";
 import type { UnreadableEntry } from "./unreadable-entry.ts";
@@ -37,18 +37,22 @@ export function reportUnreadable(partition: Partition, unreadable: UnreadableEnt
 }
 
 export function reportSkippedChunks(partition: Partition, chunks: ChunksDiscarded, pass: PassSkip): void {
-  const { messageIds, reason, isAcknowledged } = chunks;
+  const event = asUnreadable(chunks);
+  if (event === undefined || pass({ event, chunks }, undefined)) return;
+  // A logger has the collector's line.
+  if (isDefaultLogger(partition.context.logger)) print(partition, event.error);
+}
+
+/** Returns undefined for chunks that are repeated or abandoned, or whose message began before the start. */
+export function asUnreadable({ messageIds, reason, isAcknowledged }: ChunksDiscarded): UnreadableMessage | undefined {
   const messageId = messageIds.at(-1);
-  if (messageId === undefined) return;
+  if (messageId === undefined || (reason !== "evicted" && reason !== "invalid")) return undefined;
   const problem =
     reason === "evicted"
       ? "was evicted, because too many are incomplete (maxPendingChunkedMessages, maxPendingChunkedMessagesBytes)"
       : "is invalid or too large";
   const text = `the chunked message of entry ${messageId.ledger}:${messageId.entry} ${problem}`;
-  const error = new InvalidMessageError(text, { topic: partition.source.topic });
-  const isReported = pass({ event: { messageId, error, isAcknowledged }, chunks }, undefined);
-  // A logger has the collector's line.
-  if (!isReported && isDefaultLogger(partition.context.logger)) print(partition, error);
+  return { messageId, error: new InvalidMessageError(text, { topic: messageId.topic }), isAcknowledged };
 }
 
 function print({ context, source }: Partition, error: PulsarError): void {

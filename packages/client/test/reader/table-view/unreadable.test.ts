@@ -105,6 +105,23 @@ describe.each([
   });
 });
 
+it.each([{}, { skipListener() {} }, { autoAckOldestChunkedMessageOnQueueFull: true }])(
+  "rejects a view that evicts a chunked message, with %o",
+  async (options) => {
+    const fixture = new TableFixture();
+    fixture.lastEntry = 2;
+    const created = fixture.create({ maxPendingChunkedMessages: 1, ...options }).catch((error: unknown) => error);
+    await fixture.deliver(chunk(0, "u", 0, ["x", "y"]), chunk(1, "v", 0, ["x", "y"]), chunk(2, "v", 1, ["x", "y"]));
+    expect(await created).toMatchObject({ code: "INVALID_MESSAGE", message: expect.stringContaining("evicted") });
+  },
+);
+
+it("opens a view whose topic begins with the last chunk of a deleted message", async () => {
+  expect([...(await new TableFixture().open([chunk(0, "u", 1, ["x", "y"]), keyed(1, "a", "1")]))]).toEqual([
+    ["a", "1"],
+  ]);
+});
+
 it("rejects a view that lacks its private key, even with a listener", async () => {
   const fixture = new TableFixture();
   fixture.lastEntry = 1;
