@@ -51,7 +51,7 @@ export interface ConsumerEvents {
   readonly activeConsumerChange: { readonly isActive: boolean };
   /** The topic is terminated and all its messages have been delivered and acknowledged. */
   readonly endOfTopic: { readonly topic: string };
-  /** Without a `chunksDiscarded` listener, this includes a chunked message that is invalid, or that a reader evicts. */
+  /** Without a `chunksDiscarded` listener, this includes an invalid chunked message, and one that a reader must skip. */
   readonly unreadableMessage: UnreadableMessage;
   /** The `messageListener` threw or rejected. */
   readonly listenerError: { readonly messageId: MessageId; readonly topic: string; readonly error: unknown };

@@ -29,8 +29,8 @@ export interface TableViewOptions<T = Uint8Array, Topic = string>
    */
   readonly requireCompaction?: boolean | undefined;
   /**
-   * Called for each unreadable message, including during the initial read. With it, the view skips a damaged or
-   * oversized entry instead of failing, so the keys in that entry keep their older values.
+   * Called for each unreadable message, including during the initial read. With it, the view skips a damaged,
+   * oversized or evicted entry instead of failing, so the keys in that entry keep their older values.
    */
   readonly unreadableMessageListener?: Listener<UnreadableTableMessage> | undefined;
 }
