@@ -27,12 +27,12 @@ const allPeers = { PULSEWIRE_PEERS: "all" };
 const fewAtOnce = { VITEST_MAX_WORKERS: "3", PULSEWIRE_MAX_CONCURRENCY: "6" };
 const launcher = { name: "launcher", projects: ["launcher"] };
 
-/** @type {(version: string) => Omit<TestStep, "name">} */
-const onPulsar = (version) => ({
+/** @type {(version: string, env?: TestStep["env"]) => Omit<TestStep, "name">} */
+const onPulsar = (version, env) => ({
   projects: ["pulsar"],
   fileTag: "each-pulsar",
   paths: ["test/scalable/"],
-  env: { PULSEWIRE_PULSAR_VERSION: version },
+  env: { ...env, PULSEWIRE_PULSAR_VERSION: version },
 });
 
 const [oldestNode, ...otherNodes] = otherVersions.map((node) => ({
@@ -65,8 +65,8 @@ export const tiers = {
     { ...unit, name: "long-unit", tags: ["long"] },
     { ...embedded, name: "long-embedded", tags: ["long"], env: allPeers },
     { name: "long-pulsar-4", projects: ["pulsar"], tags: longOnPulsar, env: { ...allPeers, ...fewAtOnce } },
-    { name: "long-pulsar-5", ...onPulsar("5.0"), tags: longOnPulsar },
-    { name: "pulsar-4.2", ...onPulsar("4.2") },
+    { name: "long-pulsar-5", ...onPulsar("5.0", fewAtOnce), tags: longOnPulsar },
+    { name: "pulsar-4.2", ...onPulsar("4.2", fewAtOnce) },
     { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
     { name: "planted-faults", projects: ["planted-faults"] },
     { name: "long-docs", projects: ["docs"], tags: ["long"] },
