@@ -16,6 +16,9 @@ function signIn(test: BehaviourContext<ClusterUnderTest>, role: string, proxyUrl
   return test.connect({ serviceUrl: cluster.serviceUrlTls ?? "", tls: { ca: cluster.tls?.caFile }, authentication });
 }
 
+/** The proxy's first start downloads it. */
+const PROXY_TIMEOUT_MS = 300_000;
+
 async function startInFront(test: BehaviourContext<ClusterUnderTest>): Promise<string> {
   const cluster = test.broker.cluster as Cluster;
   const [{ serviceUrl, adminUrl } = test.broker] = cluster.brokers;
@@ -31,33 +34,37 @@ const secured = { minVersion: "5.0", tls: true, auth: true, authorization: true,
 onOwnCluster("scalable topics on a secured cluster", secured, (behaviour) =>
   describe.concurrent("in parallel", () => {
     for (const route of ["over TLS", "through a proxy"]) {
-      behaviour(`finds the controller ${route}, whichever broker owns the bundle`, async (test) => {
-        const { admin } = test;
-        const namespace = `public/${test.topic.split("/").at(-1)}`;
-        const serviceUrl = route === "over TLS" ? undefined : await startInFront(test);
-        const path = namespacePath(namespace);
-        await admin.request("PUT", path, {
-          body: { bundles: { numBundles: 1, boundaries: ["0x00000000", "0xffffffff"] } },
-        });
-        const topic = await createScalable(admin, test.newTopic(namespace));
-        await admin.scalableTopics.createSubscription(topic, "s", "STREAM");
-        const owners = new Set<string>();
-        for (const destinationBroker of (await admin.request("GET", "/admin/v2/brokers")) as string[]) {
-          // Fails if that broker already owns the bundle.
-          await admin
-            .request("PUT", `${path}/0x00000000_0xffffffff/unload`, { query: { destinationBroker } })
-            .catch(() => {});
-          const client = signIn(test, "admin", serviceUrl);
-          const consumer = await subscribe(client, topic, { ackReceiptEnabled: true });
-          await sendNumbers(await client.createProducer({ topic }), owners.size, owners.size + 1);
-          const messages = await receive(consumer, 1);
-          expect(numbersOf(messages)).toEqual([owners.size]);
-          await consumer.acknowledge(messages);
-          await client.close();
-          owners.add(JSON.stringify(await admin.lookups.lookupTopic(test.newTopic(namespace))));
-        }
-        expect(owners.size).toBe(2);
-      });
+      behaviour(
+        `finds the controller ${route}, whichever broker owns the bundle`,
+        async (test) => {
+          const { admin } = test;
+          const namespace = `public/${test.topic.split("/").at(-1)}`;
+          const serviceUrl = route === "over TLS" ? undefined : await startInFront(test);
+          const path = namespacePath(namespace);
+          await admin.request("PUT", path, {
+            body: { bundles: { numBundles: 1, boundaries: ["0x00000000", "0xffffffff"] } },
+          });
+          const topic = await createScalable(admin, test.newTopic(namespace));
+          await admin.scalableTopics.createSubscription(topic, "s", "STREAM");
+          const owners = new Set<string>();
+          for (const destinationBroker of (await admin.request("GET", "/admin/v2/brokers")) as string[]) {
+            // Fails if that broker already owns the bundle.
+            await admin
+              .request("PUT", `${path}/0x00000000_0xffffffff/unload`, { query: { destinationBroker } })
+              .catch(() => {});
+            const client = signIn(test, "admin", serviceUrl);
+            const consumer = await subscribe(client, topic, { ackReceiptEnabled: true });
+            await sendNumbers(await client.createProducer({ topic }), owners.size, owners.size + 1);
+            const messages = await receive(consumer, 1);
+            expect(numbersOf(messages)).toEqual([owners.size]);
+            await consumer.acknowledge(messages);
+            await client.close();
+            owners.add(JSON.stringify(await admin.lookups.lookupTopic(test.newTopic(namespace))));
+          }
+          expect(owners.size).toBe(2);
+        },
+        PROXY_TIMEOUT_MS,
+      );
     }
 
     for (const partitions of [0, 2]) {
