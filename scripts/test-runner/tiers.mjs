@@ -66,7 +66,7 @@ export const tiers = {
     { ...embedded, name: "long-embedded", tags: ["long"], env: allPeers },
     { name: "long-pulsar-4", projects: ["pulsar"], tags: longOnPulsar, env: { ...allPeers, ...fewAtOnce } },
     { name: "long-pulsar-5", ...onPulsar("5.0", fewAtOnce), tags: longOnPulsar },
-    { name: "pulsar-4.2", ...onPulsar("4.2", fewAtOnce) },
+    { name: "long-pulsar-4.2", ...onPulsar("4.2", fewAtOnce) },
     { name: "proxy", projects: ["embedded", "pulsar"], fileTag: "proxy", env: { PULSEWIRE_PROXY: "1" } },
     { name: "planted-faults", projects: ["planted-faults"] },
     { name: "long-docs", projects: ["docs"], tags: ["long"] },
