@@ -1,5 +1,5 @@
 import { MessageId } from "@pulsewire/protocol";
-import { type Clock, Deferred, type Listener, type Timer } from "@pulsewire/protocol/internal";
+import { type Clock, Deferred, isSegment, type Listener, type Timer } from "@pulsewire/protocol/internal";
 import { waitBeforeClose } from "../consumer/close-wait.ts";
 import type {
   Acknowledgeable,
@@ -65,6 +65,9 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   readonly #overdue: Map<string, Timer> = new Map();
   #lastDelivered: MessageId | undefined;
   #hasStarted = false;
+  #isSealed = false;
+  /** Whether the broker has reported the segment's end since the last drain check. */
+  #hasEndNotice = false;
   #drainTimer: Timer | undefined;
   /** Drain checks in a row that found a backlog although this consumer had nothing to do. */
   #idleChecks = 0;
@@ -134,17 +137,18 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     this.#onAvailable?.();
   }
 
-  /** Polls the backlog of a sealed segment until it is drained, because the broker may not report that after a seek. */
+  /** Call once the layout shows the segment as sealed. Polls, because the broker may not report the end after a seek. */
   awaitDrained(): void {
+    this.#isSealed = true;
     if (this.isDrained || this.#closedAt !== undefined) return;
-    const check = async (): Promise<void> => {
-      const [stats] = await this.getBrokerConsumerStats().catch(() => []);
+    if (this.#hasEndNotice) void this.#checkDrained();
+    const poll = async (): Promise<void> => {
+      await this.#checkDrained();
       this.#drainTimer = undefined;
-      if (stats?.msgBacklog === 0) return this.onReachedEndOfTopic();
-      this.#recoverSkipped();
+      if (!this.isDrained) this.#recoverSkipped();
       this.awaitDrained();
     };
-    this.#drainTimer ??= this.#clock.setTimeout(() => void check(), DRAIN_CHECK_MS);
+    this.#drainTimer ??= this.#clock.setTimeout(() => void poll(), DRAIN_CHECK_MS);
   }
 
   /** Stops delivering, and resolves once the application has finished with the messages that it has received. */
@@ -225,6 +229,22 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
       this.#aborted.clear();
       return super.close(call);
     });
+  }
+
+  /**
+   * The broker also reports the end while a segment's last writes are in flight, so this only brings a check forward.
+   * A migrated partition waits for the poll, because its layout is published before it is terminated.
+   */
+  protected override onReachedEndOfTopic(): void {
+    this.#hasEndNotice = isSegment(this.topic);
+    if (this.#isSealed) this.awaitDrained();
+  }
+
+  async #checkDrained(): Promise<void> {
+    this.#hasEndNotice = false;
+    if (this.isDrained) return;
+    const [stats] = await this.getBrokerConsumerStats().catch(() => []);
+    if (stats?.msgBacklog === 0) super.onReachedEndOfTopic();
   }
 
   get #isHeld(): boolean {

@@ -7,13 +7,15 @@ import { type Entry, single } from "../consumer/entries.ts";
 import { outcome, TOPIC } from "../test-kit.ts";
 import { FakeCoordinators, openTransaction } from "../transaction/transaction-fixture.ts";
 
-async function setUp() {
+const SEGMENT = "segment://public/default/orders/0000-ffff-0";
+
+async function setUp(topic = TOPIC) {
   const broker = new FakeConsumerBroker();
   broker.prepare = (connection) => connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 1 }));
   let clusterEpoch = 0;
   const context = { ...broker.context, clusterEpoch: () => clusterEpoch };
   const options = resolveConsumerOptions(
-    { topic: TOPIC, subscription: "s", schema: Schema.string, acknowledgmentGroupTimeMs: 0 },
+    { topic, subscription: "s", schema: Schema.string, acknowledgmentGroupTimeMs: 0 },
     () => 0,
   );
   const consumer: SegmentConsumer<string> = new SegmentConsumer(
@@ -67,6 +69,42 @@ it.each(["before", "after"])("recovers skipped messages after a negative acknowl
   consumer.awaitDrained();
   await broker.clock.advance(5000);
   expect(broker.connection.redeliveries).toHaveLength(1);
+});
+
+it.each([
+  ["a segment", "before", SEGMENT, true],
+  ["a segment", "after", SEGMENT, true],
+  ["a migrated partition", "before", TOPIC, false],
+  ["a migrated partition", "after", TOPIC, false],
+])("checks the backlog of %s whose end is reported %s its seal", async (_, when, topic, isPrompt) => {
+  const { broker, consumer } = await setUp(topic);
+  let msgBacklog = 0;
+  broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog }));
+  const reportEnd = async (): Promise<void> => {
+    broker.connection.reachEndOfTopic();
+    await broker.clock.advance(1);
+  };
+  if (when === "before") await reportEnd();
+  // A write that was in flight is stored.
+  msgBacklog = 1;
+  consumer.awaitDrained();
+  if (when === "after") await reportEnd();
+  await broker.clock.advance(1500);
+  expect(consumer.isDrained).toBe(false);
+  msgBacklog = 0;
+  await reportEnd();
+  expect(consumer.isDrained).toBe(isPrompt);
+  await broker.clock.advance(1000);
+  expect(consumer.isDrained).toBe(true);
+});
+
+it("checks the backlog as soon as a segment whose end was reported is sealed", async () => {
+  const { broker, consumer } = await setUp(SEGMENT);
+  broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 0 }));
+  broker.connection.reachEndOfTopic();
+  consumer.awaitDrained();
+  await broker.clock.advance(1);
+  expect(consumer.isDrained).toBe(true);
 });
 
 it("is no longer drained after a switch to another cluster", async () => {

@@ -1,4 +1,5 @@
 import { type Consumer, identityOf, type Message, type PulsarClient, Schema } from "@pulsewire/client";
+import { encodeCommand } from "@pulsewire/protocol";
 import { describe, expect } from "vitest";
 import { pass } from "../../src/fault-proxy/frame-hook.ts";
 import { createProducer } from "../../src/raw/raw-producer.ts";
@@ -59,6 +60,26 @@ onEachBroker(
         await sendNumbers(producer, count, count + 50);
         await untilSeen(seen, count + 50);
         expect(byKey([...new Set(seen)])).toEqual(byKey(range(0, count + 50)));
+      });
+
+      behaviour("holds back new segments if the broker reports their parent's end too early", async (test) => {
+        const topic = await createScalable(test.admin, test.topic);
+        const proxy = await test.startProxy();
+        proxy.onFrame(({ command, bytes }) => {
+          if (command.type !== "MESSAGE") return pass;
+          const end = encodeCommand("REACHED_END_OF_TOPIC", { consumerId: command.body.consumerId });
+          return { kind: "replace", bytes: [end, bytes] };
+        });
+        const client = test.connect({ serviceUrl: proxy.serviceUrl });
+        const consumer = await subscribe(client, topic, { subscriptionMode: "NonDurable" });
+        const producer = await test.connect().createProducer({ topic });
+        await sendNumbers(producer, 0, 1);
+        const held = await receive(consumer, 1);
+        await test.admin.scalableTopics.splitSegment(topic, 0);
+        await sendNumbers(producer, 16, 17);
+        expect(numbersOf(await receiveRest(consumer))).toEqual([]);
+        await consumer.acknowledge(held);
+        expect(numbersOf(await receive(consumer, 1))).toEqual([16]);
       });
 
       behaviour("applies Latest only to a new subscription", async ({ admin, connect, topic: name }) => {
