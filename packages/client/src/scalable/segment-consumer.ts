@@ -65,7 +65,8 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   readonly #overdue: Map<string, Timer> = new Map();
   #lastDelivered: MessageId | undefined;
   #hasStarted = false;
-  #isSealed = false;
+  /** Whether an end notice starts a drain check. Undefined until the segment is sealed. */
+  #checksOnNotice: boolean | undefined;
   /** Whether the broker has reported the segment's end since the last drain check. */
   #hasEndNotice = false;
   #drainTimer: Timer | undefined;
@@ -139,9 +140,10 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
 
   /** Call once the layout shows the segment as sealed. Polls, because the broker may not report the end after a seek. */
   awaitDrained(): void {
-    this.#isSealed = true;
+    // A migration publishes its layout before it terminates the partitions, so one that was being read awaits the poll.
+    this.#checksOnNotice ??= isSegment(this.topic) || !this.#hasStarted;
     if (this.isDrained || this.#closedAt !== undefined) return;
-    if (this.#hasEndNotice) void this.#checkDrained();
+    if (this.#hasEndNotice && this.#checksOnNotice) void this.#checkDrained();
     const poll = async (): Promise<void> => {
       await this.#checkDrained();
       this.#drainTimer = undefined;
@@ -231,18 +233,14 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
     });
   }
 
-  /**
-   * The broker also reports the end while a segment's last writes are in flight, so this only brings a check forward.
-   * A migrated partition waits for the poll, because its layout is published before it is terminated.
-   */
+  /** The broker also reports the end while a segment's last writes are in flight, so this only brings a check forward. */
   protected override onReachedEndOfTopic(): void {
-    this.#hasEndNotice = isSegment(this.topic);
-    if (this.#isSealed) this.awaitDrained();
+    this.#hasEndNotice = true;
+    if (this.#checksOnNotice === true) this.awaitDrained();
   }
 
   async #checkDrained(): Promise<void> {
     this.#hasEndNotice = false;
-    if (this.isDrained) return;
     const [stats] = await this.getBrokerConsumerStats().catch(() => []);
     if (stats?.msgBacklog === 0) super.onReachedEndOfTopic();
   }

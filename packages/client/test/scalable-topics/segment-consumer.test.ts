@@ -9,7 +9,7 @@ import { FakeCoordinators, openTransaction } from "../transaction/transaction-fi
 
 const SEGMENT = "segment://public/default/orders/0000-ffff-0";
 
-async function setUp(topic = TOPIC) {
+async function setUp(topic = TOPIC, isDelivering = true) {
   const broker = new FakeConsumerBroker();
   broker.prepare = (connection) => connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 1 }));
   let clusterEpoch = 0;
@@ -24,7 +24,7 @@ async function setUp(topic = TOPIC) {
     () => {},
   );
   await consumer.open();
-  consumer.startDelivery();
+  if (isDelivering) consumer.startDelivery();
   const receive = (entry: Entry) => {
     broker.connection.deliver(entry);
     const message = consumer.tryReceive();
@@ -98,13 +98,18 @@ it.each([
   expect(consumer.isDrained).toBe(true);
 });
 
-it("checks the backlog as soon as a segment whose end was reported is sealed", async () => {
-  const { broker, consumer } = await setUp(SEGMENT);
-  broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: 0 }));
+it.each([
+  ["a segment", SEGMENT, true],
+  ["a partition that was migrated before it was attached", TOPIC, false],
+])("checks the backlog of %s at the seal, once for an earlier report of its end", async (_, topic, isDelivering) => {
+  const { broker, consumer } = await setUp(topic, isDelivering);
+  let checks = 0;
+  broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: ++checks }));
   broker.connection.reachEndOfTopic();
   consumer.awaitDrained();
+  consumer.awaitDrained();
   await broker.clock.advance(1);
-  expect(consumer.isDrained).toBe(true);
+  expect(checks).toBe(1);
 });
 
 it("is no longer drained after a switch to another cluster", async () => {
