@@ -109,7 +109,7 @@ export const ALLOWANCES = {
   pulsarRepeatsBatch: onPulsar("repeat", PULSAR_DUPLICATES),
   pulsarLosesAcknowledgements: onPulsar("repeat", PULSAR_DUPLICATES),
   pulsarDispatchesKeyTwice: onPulsar("repeat", PULSAR_DUPLICATES),
-  pulsarAppliesCommitLate: onPulsar("repeat", "reference/brokers.md#scalable-topics-in-501"),
+  pulsarAppliesCommitLate: onPulsar("repeat", "reference/brokers.md#scalable-topics-in-50"),
   pulsarRewindsAfterMigration: onPulsar("repeat", REPEATS),
   pulsarReordersKey: onPulsar("order", PULSAR_DUPLICATES),
   pulsarDeliversEarly: onPulsar("other", ORDER),

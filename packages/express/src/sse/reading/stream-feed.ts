@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Message } from "@pulsewire/client";
 import {
   hasCursors,
@@ -41,6 +42,8 @@ const INTERRUPTED = Symbol("interrupted");
 const TURN_BYTES = 64 * 1024;
 /** The work for a message, besides its payload. */
 const MESSAGE_BYTES = 512;
+/** How long the last writes to a terminated topic may take. */
+const LAST_WRITES_MS = 1000;
 
 /** A feed backed by a dedicated reader. */
 export class ReaderFeed implements StreamFeed {
@@ -133,7 +136,7 @@ export class ReaderFeed implements StreamFeed {
       }
       if (reader.queuedMessages === 0) {
         if (skipped.takeAll()) return new Gap("UNREADABLE");
-        if (reader.hasReachedEndOfTopic ? await this.#hasNoGap() : await shouldStop?.(this)) return undefined;
+        if (reader.hasReachedEndOfTopic ? await this.#confirmEnd() : await shouldStop?.(this)) return undefined;
       }
       try {
         await this.#read();
@@ -163,10 +166,15 @@ export class ReaderFeed implements StreamFeed {
     return this.#opened.close();
   }
 
-  /** A reader is also at the end if its unread messages have been deleted. */
-  async #hasNoGap(): Promise<boolean> {
-    await untilAborted(this.#signal, async () => this.#opened.watch?.check());
-    return !this.#reading.signal.aborted;
+  /** The broker also reports the end while the last writes are in flight, or if the unread messages have been deleted. */
+  #confirmEnd(): Promise<boolean> {
+    const { reader, watch } = this.#opened;
+    const signal = this.#signal;
+    return untilAborted(signal, async () => {
+      await sleep(LAST_WRITES_MS, undefined, { signal });
+      await watch?.check();
+      return !(await reader.hasMessageAvailable({ signal })) && !this.#reading.signal.aborted;
+    });
   }
 
   #takeLost(): Gap | undefined {
