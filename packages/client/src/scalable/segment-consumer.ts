@@ -141,6 +141,7 @@ export class SegmentConsumer<T> extends PartitionConsumer<T> {
   /** Call once the layout shows the segment as sealed. Polls, because the broker may not report the end after a seek. */
   awaitDrained(): void {
     // A migration publishes its layout before it terminates the partitions, so one that was being read awaits the poll.
+    // One that was attached later is taken to be terminated, or every new reader would wait.
     this.#checksOnNotice ??= isSegment(this.topic) || !this.#hasStarted;
     if (this.isDrained || this.#closedAt !== undefined) return;
     if (this.#hasEndNotice && this.#checksOnNotice) void this.#checkDrained();

@@ -101,15 +101,19 @@ it.each([
 it.each([
   ["a segment", SEGMENT, true],
   ["a partition that was migrated before it was attached", TOPIC, false],
-])("checks the backlog of %s at the seal, once for an earlier report of its end", async (_, topic, isDelivering) => {
+])("checks the backlog of %s once for each report of its end, from the seal on", async (_, topic, isDelivering) => {
   const { broker, consumer } = await setUp(topic, isDelivering);
   let checks = 0;
   broker.connection.answers.set("CONSUMER_STATS", () => ({ msgBacklog: ++checks }));
   broker.connection.reachEndOfTopic();
   consumer.awaitDrained();
+  consumer.startDelivery();
   consumer.awaitDrained();
   await broker.clock.advance(1);
   expect(checks).toBe(1);
+  broker.connection.reachEndOfTopic();
+  await broker.clock.advance(1);
+  expect(checks).toBe(2);
 });
 
 it("is no longer drained after a switch to another cluster", async () => {

@@ -139,8 +139,10 @@ it("ends when the topic is terminated and returns 204 on reconnect", async () =>
   const client = await EventClient.connect(url);
   expect(await client.next()).toMatchObject({ data: "last" });
   await using admin = new PulsarAdmin({ serviceUrl: broker.webServiceUrl });
+  const startedAtMs = performance.now();
   await admin.topics.terminateTopic(topic);
   expect(await client.next()).toBeUndefined();
+  expect(performance.now() - startedAtMs, "it waits for the last writes").toBeGreaterThan(900);
   expect((await EventClient.connect(url, client.lastEventId)).response.status).toBe(204);
   expect(await (await EventClient.connect(url)).next(), "a new client still gets earlier messages").toBeDefined();
   const late = await serveStream({ topic });

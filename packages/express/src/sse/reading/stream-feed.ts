@@ -42,7 +42,7 @@ const INTERRUPTED = Symbol("interrupted");
 const TURN_BYTES = 64 * 1024;
 /** The work for a message, besides its payload. */
 const MESSAGE_BYTES = 512;
-/** How long the last writes to a terminated topic may take. */
+/** How long to wait for the last writes to a terminated topic. */
 const LAST_WRITES_MS = 1000;
 
 /** A feed backed by a dedicated reader. */
@@ -63,6 +63,7 @@ export class ReaderFeed implements StreamFeed {
   #turnBytes = 0;
   /** Set once the history has changed. The feed returns nothing more. */
   #ending: Promise<void> | undefined;
+  #lastWrites: Promise<void> | undefined;
 
   /** @param isShared a reader that serves many clients does not wait for turns */
   constructor(opened: OpenedReader, signal: AbortSignal, isShared = false) {
@@ -171,7 +172,8 @@ export class ReaderFeed implements StreamFeed {
     const { reader, watch } = this.#opened;
     const signal = this.#signal;
     return untilAborted(signal, async () => {
-      await sleep(LAST_WRITES_MS, undefined, { signal });
+      this.#lastWrites ??= sleep(LAST_WRITES_MS, undefined, { signal });
+      await this.#lastWrites;
       await watch?.check();
       return !(await reader.hasMessageAvailable({ signal })) && !this.#reading.signal.aborted;
     });
