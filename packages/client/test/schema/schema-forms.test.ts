@@ -37,6 +37,8 @@ it.each<[string, SchemaInfo, SchemaInfo, string | undefined]>([
   ["an optional field of Python", python, object({ id: text.optional() }), undefined],
   ["a record as an object", infoOf(z.record(text, text)), object({ id: text }), '"id" may be missing'],
   ["an object as a record", infoOf(z.looseObject({})), infoOf(z.record(text, text)), "object cannot be read as map"],
+  ["integers as fractions", object({ cents: z.int() }), object({ cents: z.number() }), undefined],
+  ["fractions as integers", object({ cents: z.number() }), object({ cents: z.int() }), '"cents"'],
   ["the key of a pair", pair(text), pair(z.int()), '"key" changed its type'],
 ])("checks a producer under BACKWARD: %s", (_, registered, own, problem) => {
   const fit = adapterOf(own)?.fitTo?.(registered, { isProducer: true, backward: true, forward: false });
