@@ -46,7 +46,8 @@ class Stream {
       );
       open.add(sent);
       void sent.finally(() => open.delete(sent));
-      if (open.size >= 1000) await Promise.race(open);
+      // A race of all open sends would add 1,000 callbacks for each send.
+      if (open.size >= 1000) await open.values().next().value;
       while (number >= allowed()) await new Promise((resolve) => setTimeout(resolve, 1));
       if (number % 50 === 0) await new Promise((resolve) => setTimeout(resolve, 1));
     }
@@ -148,6 +149,10 @@ onEachBroker("a connection with random faults", (behaviour) => {
         for (; rounds < ROUNDS; rounds++) {
           await randomFault(proxy, random);
           await new Promise((resolve) => setTimeout(resolve, 20 + random() * 80));
+        }
+        // The last split would otherwise slow the whole backlog, down to one byte per write.
+        for (const connection of proxy.connections) {
+          for (const direction of ["toBroker", "toClient"] as const) connection.shape(direction, {});
         }
       })();
       // Spread the sends over all rounds.
