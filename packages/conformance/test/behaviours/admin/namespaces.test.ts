@@ -1,7 +1,7 @@
 // @module-tag long-on-pulsar
 import { randomBytes } from "node:crypto";
 import { expect } from "vitest";
-import { onEachBroker } from "../../../src/suite/on-each-broker.ts";
+import { onEachBroker, onOwnBroker } from "../../../src/suite/on-each-broker.ts";
 import { rest } from "../../../src/suite/rest.ts";
 
 const newNamespace = (): string => `public/rest-${randomBytes(6).toString("hex")}`;
@@ -137,8 +137,11 @@ onEachBroker("admin REST: broker", (behaviour, { adminUrl }) => {
   behaviour("returns 404 for an unknown path", async () => {
     expect((await get("/admin/v2/nothing-of-the-kind")).status).toBe(404);
   });
+});
 
-  behaviour("serves metrics in the Prometheus text format", async () => {
-    expect((await get("/metrics/")).body).toMatch(/^pulsar_/mu);
+// The shared broker has thousands of topics. Apache Pulsar sends an empty answer if their metrics take over 30 seconds.
+onOwnBroker("admin REST: metrics", {}, (behaviour) => {
+  behaviour("serves metrics in the Prometheus text format", async ({ broker }) => {
+    expect((await rest(broker.adminUrl, "GET", "/metrics/")).body).toMatch(/^pulsar_/mu);
   });
 });
