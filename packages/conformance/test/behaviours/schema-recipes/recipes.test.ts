@@ -49,7 +49,11 @@ function expectDeadLetter(rollout: Rollout, field: string): Promise<void> {
   return eventually(async () => expect(rollout.deadLetterReasons.join("\n")).toContain(`${field}: `));
 }
 
-onEachBroker("the recipes for schema changes", (behaviour) => {
+/** Every step of a rollout starts the command line, which takes several times as long beside the load tests. */
+const TIMEOUT_MS = 180_000;
+
+onEachBroker("the recipes for schema changes", (declare) => {
+  const behaviour: typeof declare = (name, body) => declare(name, body, TIMEOUT_MS);
   const eachStepAndBack = ["step1", "before", "step1", "step2", "step1"];
   for (const [title, recipe, versions] of [
     ["adds a field", ADD, ["after", "before"]],
