@@ -95,13 +95,14 @@ it("keeps batches to the rate limit during shutdown", async (test) => {
     Array.from({ length: 10 }, () => "a"),
   );
   const times: number[] = [];
+  const startedAtMs = performance.now();
   const server = await start({ batch: { maxMessages: 5, maxWaitMs: 60_000 }, maxMessagesPerSecond: 5 }, (values) =>
     times.push(...Array.from(values, () => performance.now())),
   );
   await expect.poll(() => times.length, SOON).toBeGreaterThan(0);
   await server.close();
   expect(times).toHaveLength(10);
-  expect(Number(times[5]) - Number(times[0])).toBeGreaterThan(600);
+  expect(Number(times[5]) - startedAtMs).toBeGreaterThan(900);
 });
 
 it.for(["auto", "manual"] as const)("gives each handler its own payload with ackMode %s", async (ackMode, test) => {

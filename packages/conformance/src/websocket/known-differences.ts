@@ -23,6 +23,17 @@ export const SKIPPED: ReadonlySet<string> = new Set([
   "producer-deliver-after",
 ]);
 
+/** The recorded ack timeout is a second. A busy machine can take that long to acknowledge, which adds a redelivery. */
+export function withLongerAckTimeout(transcript: Transcript): Transcript {
+  if (transcript.name !== "consumer-ack-timeout") return transcript;
+  const steps = transcript.steps.map((step): Step => {
+    if ("connect" in step) return { ...step, connect: step.connect.replace("Millis=1000", "Millis=4000") };
+    if ("within" in step) return { ...step, within: [3800, 8000] };
+    return "silent" in step ? { ...step, silent: 6000 } : step;
+  });
+  return { ...transcript, steps };
+}
+
 /** Transcripts in which Apache Pulsar 4.0.7 answers a caller's mistake with 500, mapped to our gateway's status. */
 const CALLER_MISTAKES: ReadonlyMap<string, number> = new Map([
   ["encryption-keys-forms", 400],

@@ -41,6 +41,8 @@ class Player {
   readonly #texts: Placeholders = new Placeholders();
   readonly #sessions: Map<string, RecordedSession> = new Map();
   readonly #all: RecordedSession[] = [];
+  /** The time of the last send, plus the delays since. A message may be read late, so no delay counts from there. */
+  #earliestMs = 0;
 
   constructor(service: WebSocketService) {
     this.#service = service;
@@ -97,8 +99,10 @@ class Player {
 
   async #continue(session: RecordedSession, step: Exclude<SessionStep, { readonly connect: string }>): Promise<void> {
     const { webSocket } = session;
-    if ("send" in step) webSocket.send(JSON.stringify(this.#texts.fill(step.send)));
-    else if ("sendText" in step) webSocket.send(this.#texts.fill(step.sendText));
+    if ("send" in step) {
+      this.#earliestMs = performance.now();
+      webSocket.send(JSON.stringify(this.#texts.fill(step.send)));
+    } else if ("sendText" in step) webSocket.send(this.#texts.fill(step.sendText));
     else if ("sendBinary" in step) webSocket.send(Buffer.from(step.sendBinary));
     else if ("sendFragments" in step) {
       const last = step.sendFragments.length - 1;
@@ -120,7 +124,7 @@ class Player {
     }
   }
 
-  async #receive(session: RecordedSession, expected: unknown, notBeforeMs = 0): Promise<void> {
+  async #receive(session: RecordedSession, expected: unknown, delayMs = 0): Promise<void> {
     const start = performance.now();
     let text = await session.next(TIMEOUT_MS);
     // The broker reports the end of a topic asynchronously, so poll for it.
@@ -131,8 +135,9 @@ class Player {
     if (text === undefined) throw new Error(`timed out after ${TIMEOUT_MS} ms waiting for a message`);
     const actual: unknown = JSON.parse(text);
     this.#compare(withoutErrorMessage(expected), withoutErrorMessage(actual));
-    const tookMs = performance.now() - start;
-    if (tookMs < notBeforeMs - 200) throw new Error(`the message arrived too early, after ${tookMs} ms`);
+    this.#earliestMs += delayMs;
+    const earlyMs = this.#earliestMs - performance.now();
+    if (earlyMs > 0) throw new Error(`the message arrived ${earlyMs} ms too early`);
   }
 
   async #request({ http, status, reply, pick, unordered }: HttpStep): Promise<void> {

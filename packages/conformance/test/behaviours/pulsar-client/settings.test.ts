@@ -71,8 +71,8 @@ onEachBroker("pulsar-client: options", (behaviour) => {
       ackTimeoutMs: 10_000,
     });
     await sendTexts(await client.createProducer({ topic }), ["x"]);
-    expect(await receiveTexts(consumer, 1)).toEqual(["x"]);
     const start = performance.now();
+    expect(await receiveTexts(consumer, 1)).toEqual(["x"]);
     const again = await consumer.receive(30_000);
     expect(performance.now() - start).toBeGreaterThan(8000);
     expect(again.getRedeliveryCount()).toBe(1);

@@ -9,6 +9,7 @@ import {
   GATEWAY_ONLY,
   SKIPPED,
   UPSTREAM_DEFECTS,
+  withLongerAckTimeout,
 } from "../../../src/websocket/known-differences.ts";
 import { replay } from "../../../src/websocket/replay.ts";
 import { type ServedGateway, serveGateway } from "../../../src/websocket/serve-gateway.ts";
@@ -18,7 +19,8 @@ import { onVersion } from "../../../src/websocket/version-changes.ts";
 const folder = new URL("../../../../protocol/test/vectors/data/websocket/", import.meta.url);
 const transcripts = readdirSync(folder)
   .map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8")) as Transcript)
-  .filter(({ name }) => !SKIPPED.has(name));
+  .filter(({ name }) => !SKIPPED.has(name))
+  .map(withLongerAckTimeout);
 /** Transcripts that apply to our gateway. */
 const common = transcripts.filter(({ name }) => !UPSTREAM_DEFECTS.has(name)).map(forOurGateway);
 
