@@ -1,10 +1,18 @@
 import type { UnreadableMessage } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { asUnreadable } from "../consumer/receiving/skipped-entries.ts";
+import type { ConsumerReader } from "../reader/consumer-reader.ts";
+import type { ResolvedReaderOptions } from "../reader/reader-options.ts";
+import type { OpenSecondReader } from "../reader/table-view/deleted-keys.ts";
 import { ReaderTableView } from "../reader/table-view/reader-table-view.ts";
 import { requireCompaction } from "../reader/table-view/require-compaction.ts";
 import type { ResolvedTableViewOptions } from "../reader/table-view/table-view-options.ts";
+import { hasCode } from "../util/has-code.ts";
+import { crypto } from "../util/on-demand.cjs";
 import { createReader } from "./create-reader.ts";
+
+/** A policy may allow only the view's own subscription. */
+const REFUSALS = ["CONSUMER_BUSY", "NOT_ALLOWED", "AUTHORIZATION"] as const;
 
 /** Creates a table view and reads the topic to its end. Cleans up on failure. */
 export async function createTableView<T>(
@@ -19,22 +27,52 @@ export async function createTableView<T>(
   // One partition may deliver entries while another still connects.
   const early: UnreadableMessage[] = [];
   let view: ReaderTableView<T> | undefined;
-  const onUnreadable = (entry: UnreadableMessage | undefined): void => {
-    if (entry === undefined) return;
+  const reader = await openReader(options.reader, context, signal, (entry) => {
     if (view === undefined) early.push(entry);
     else view.onUnreadableEntry(entry);
-  };
-  const reader = await createReader(options.reader, context, signal, (created) => {
-    created.on("unreadableMessage", onUnreadable);
-    created.on("chunksDiscarded", (chunks) => onUnreadable(asUnreadable(chunks)));
   });
-  view = new ReaderTableView(reader, context, options.unreadableMessageListener);
+  const openSecond = options.requireCompaction ? secondReader(options.reader, context) : undefined;
+  view = new ReaderTableView(reader, context, options.unreadableMessageListener, openSecond);
   for (const entry of early.splice(0)) view.onUnreadableEntry(entry);
   try {
-    if (options.isPersistent) await view.refresh({ signal });
+    if (options.isPersistent) await view.load(signal);
     return view;
   } catch (error) {
     await view.close();
     throw error;
   }
+}
+
+function openReader<T>(
+  options: ResolvedReaderOptions<T>,
+  context: ConsumerContext,
+  signal: AbortSignal,
+  onUnreadable: (entry: UnreadableMessage) => void,
+): Promise<ConsumerReader<T>> {
+  return createReader(options, context, signal, (created) => {
+    created.on("unreadableMessage", onUnreadable);
+    created.on("chunksDiscarded", (chunks) => {
+      const entry = asUnreadable(chunks);
+      if (entry !== undefined) onUnreadable(entry);
+    });
+  });
+}
+
+function secondReader<T>(first: ResolvedReaderOptions<T>, context: ConsumerContext): OpenSecondReader {
+  return async (signal, onUnreadable) => {
+    const options = {
+      ...first,
+      subscriptionName: `${first.subscriptionName}-temporary-${crypto().randomUUID()}`,
+      followsOriginals: false,
+      autoUpdatePartitions: false,
+      forceTopicCreation: false,
+      skipListener: undefined,
+    };
+    try {
+      return await openReader(options, context, signal, onUnreadable);
+    } catch (error) {
+      if (REFUSALS.some((code) => hasCode(error, code))) return undefined;
+      throw error;
+    }
+  };
 }

@@ -1,6 +1,8 @@
 // @module-tag long-on-pulsar
-import { Schema } from "@pulsewire/client";
+// @module-tag each-pulsar
+import { Schema, type TableViewOptions } from "@pulsewire/client";
 import { encodeCommand } from "@pulsewire/protocol";
+import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
 import type { FaultProxy } from "../../src/fault-proxy/fault-proxy.ts";
@@ -36,11 +38,13 @@ async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0)
     unload,
     count: (type: string) => sent.filter((each) => each === type).length,
     send: (key: string, value: string | null = "1") => producer.send({ key, value }),
-    open: () => client.createTableView({ topic, schema, receiverQueueSize: 1 }),
+    open: (options?: Partial<TableViewOptions<string>>, signal?: AbortSignal) =>
+      client.createTableView({ topic, schema, receiverQueueSize: 1, ...options }, { signal }),
     compact: () => compact(admin, partition),
     deleteOriginals: async () => {
-      await unload();
-      await compact(admin, partition);
+      // The embedded broker deletes ledgers when a cursor moves. Pulsar 5 can skip a compaction while a topic loads.
+      if (broker.name === "embedded") await unload().then(() => compact(admin, partition));
+      else await compact(admin, partition).then(unload);
       await eventually(async () => {
         await fetch(`${broker.adminUrl}/admin/v2/${partition.replace("://", "/")}/trim`, { method: "POST" });
         expect((await admin.topics.getInternalStats(partition)).ledgers).toHaveLength(1);
@@ -179,6 +183,192 @@ onEachBroker("a table view that a compaction overtakes", (behaviour, broker) => 
     const view = await stage.open();
     expect([[...view.keys()].toSorted(), stage.count("SEEK")]).toEqual([["new", "old", "other"], 2]);
   });
+});
+
+/** Returns a test for the frames of a view's own reader, or of the one that reads the topic a second time. */
+function framesOf(proxy: FaultProxy, reader: "own" | "second"): (consumerId: unknown) => boolean {
+  const ids = new Set<unknown>();
+  proxy.onFrame(({ command }) => {
+    // The checks for gaps have no consumer name.
+    if (command.type !== "SUBSCRIBE" || !command.body.consumerName) return pass;
+    if (command.body.subscription.includes("-temporary-") === (reader === "second")) ids.add(command.body.consumerId);
+    return pass;
+  });
+  return (consumerId) => ids.has(consumerId);
+}
+
+/** Holds back a reader's permits once it has had a message. Resolves with a function that forwards them. */
+function stallAfterMessage(proxy: FaultProxy, isReader: (consumerId: unknown) => boolean): Promise<() => void> {
+  const stalled = new Deferred<() => void>();
+  const started = new Set<unknown>();
+  const withheld: (() => void)[] = [];
+  const stop = proxy.onFrame(({ command, connection, bytes }) => {
+    if (command.type === "MESSAGE" && isReader(command.body.consumerId)) started.add(command.body.consumerId);
+    if (command.type !== "FLOW" || !started.has(command.body.consumerId)) return pass;
+    const copy = Buffer.from(bytes);
+    withheld.push(() => connection.inject("toBroker", copy));
+    stalled.resolve(() => {
+      stop();
+      for (const forward of withheld) forward();
+    });
+    return { kind: "drop" };
+  });
+  return stalled.promise;
+}
+
+/** Each deletes a key and adds the key "last", without compacting. */
+const TOMBSTONES: Record<string, (stage: Stage) => Promise<unknown>> = {
+  "between two messages": ({ send }) => send("deleted", null).then(() => send("last")),
+  "inside a batch": ({ producer }) =>
+    producer.sendMany([
+      { key: "deleted", value: null },
+      { key: "last", value: "1" },
+    ]),
+  "the last message": ({ send }) => send("last").then(() => send("deleted", null)),
+};
+const KEPT = ["a", "b", "c", "d"];
+
+async function fill(stage: Stage): Promise<void> {
+  for (const key of ["deleted", ...KEPT]) await stage.send(key);
+}
+
+onEachBroker("a table view's load that a compaction overtakes", (behaviour) => {
+  for (const [place, remove] of Object.entries(TOMBSTONES)) {
+    for (const partitions of [0, 2]) {
+      for (const originals of ["stored", "deleted"]) {
+        behaviour(
+          `drops a key whose tombstone was ${place}, with ${partitions} partitions and the originals ${originals}`,
+          async (context) => {
+            const stage = await setUp(context, partitions);
+            await fill(stage).then(stage.compact);
+            await remove(stage);
+            const stalled = stallAfterMessage(stage.proxy, framesOf(stage.proxy, "own"));
+            const view = stage.open();
+            const resume = await stalled;
+            await (originals === "stored" ? stage.compact() : stage.deleteOriginals());
+            resume();
+            expect([...(await view).keys()].toSorted()).toEqual([...KEPT, "last"]);
+          },
+          undefined,
+          place === "inside a batch" && originals === "stored" ? [] : ["long"],
+        );
+      }
+    }
+  }
+
+  behaviour("drops such a key in a reload, and tells the listeners", async (context) => {
+    const stage = await setUp(context);
+    const isOwn = framesOf(stage.proxy, "own");
+    await fill(stage);
+    const view = await stage.open();
+    await stage.send("followed").then(() => view.refresh());
+    const changes: unknown[] = [];
+    view.listen((change) => changes.push(change));
+    const reconnect = disconnect(stage.proxy);
+    await stage.send("missed").then(stage.deleteOriginals);
+    await stage.send("deleted", null).then(() => stage.send("last"));
+    const seek = new Deferred<() => void>();
+    const stop = stage.proxy.onFrame(({ type }) => {
+      if (type !== "SEEK") return pass;
+      stop();
+      void stallAfterMessage(stage.proxy, isOwn).then((resume) => seek.resolve(resume));
+      return pass;
+    });
+    reconnect();
+    const resume = await seek.promise;
+    await stage.compact().then(resume);
+    await view.refresh();
+    expect([...view.keys()].toSorted()).toEqual([...KEPT, "followed", "last", "missed"]);
+    expect(changes).toContainEqual({ key: "deleted", value: null });
+  });
+});
+
+onEachBroker("a compacted read", (behaviour) => {
+  behaviour("has no message available once a compaction has removed the last one", async (context) => {
+    const { topic } = context;
+    const stage = await setUp(context);
+    await fill(stage).then(() => stage.send("deleted", null));
+    const stalled = stallAfterMessage(stage.proxy, framesOf(stage.proxy, "own"));
+    const options = { topic, startMessageId: "earliest", readCompacted: true, receiverQueueSize: 1 } as const;
+    const reader = await context.connect({ serviceUrl: stage.proxy.serviceUrl }).createReader(options);
+    const keys = [(await reader.readNext()).key];
+    expect(await reader.hasMessageAvailable()).toBe(true);
+    await stage.compact().then(await stalled);
+    while (await reader.hasMessageAvailable()) keys.push((await reader.readNext({ timeoutMs: 20_000 })).key);
+    // Pulsar 5 still sends the tombstone.
+    expect(keys.slice(0, 5)).toEqual(["deleted", ...KEPT]);
+  });
+});
+
+onEachBroker("a table view's second read", (behaviour) => {
+  behaviour("keeps a key whose message a compaction replaces meanwhile", async (context) => {
+    const stage = await setUp(context);
+    await fill(stage);
+    const isSecond = framesOf(stage.proxy, "second");
+    const isOwn = framesOf(stage.proxy, "own");
+    const stalled = stallAfterMessage(stage.proxy, isSecond);
+    const view = stage.open();
+    const resumeSecond = await stalled;
+    // The view's own reader stays behind until the second one has ended without the key.
+    const ownStalled = stallAfterMessage(stage.proxy, isOwn);
+    for (const key of ["e", "f", "g", "h"]) await stage.send(key);
+    await stage.send("d", "2").then(stage.compact);
+    const resumeOwn = await ownStalled;
+    stage.proxy.onFrame(({ command }) => {
+      if (command.type === "CLOSE_CONSUMER" && isSecond(command.body.consumerId)) setImmediate(resumeOwn);
+      return pass;
+    });
+    resumeSecond();
+    expect((await view).get("d")).toBe("2");
+  });
+
+  for (const skips of [false, true]) {
+    behaviour(
+      `takes no damaged entry for a deletion, if the view ${skips ? "skips" : "refuses"} them`,
+      async (context) => {
+        const stage = await setUp(context);
+        await fill(stage);
+        const isSecond = framesOf(stage.proxy, "second");
+        stage.proxy.onFrame(({ command, bytes }) => {
+          if (command.type !== "MESSAGE" || !isSecond(command.body.consumerId)) return pass;
+          return { kind: "replace", bytes: [bytes.subarray(0, -1), Buffer.from("?")] };
+        });
+        const view = stage.open(skips ? { unreadableMessageListener: () => {} } : {});
+        if (skips) expect((await view).size).toBe(5);
+        else await expect(view).rejects.toThrow("the table view is incomplete");
+      },
+    );
+  }
+
+  behaviour("is left out if the topic has no room for it", async (context) => {
+    const { admin, namespace, topic } = context;
+    await admin.namespaces.setMaxConsumersPerTopic(namespace, 1);
+    const stage = await setUp(context);
+    await fill(stage);
+    const view = await stage.open();
+    await expect(stage.direct.createReader({ topic, startMessageId: "earliest" })).rejects.toMatchObject({
+      code: "CONSUMER_BUSY",
+    });
+    expect(view.size).toBe(5);
+  });
+
+  for (const end of ["has finished", "is aborted"]) {
+    behaviour(`leaves no subscription when it ${end}`, async (context) => {
+      const stage = await setUp(context);
+      await fill(stage);
+      const stalled = stallAfterMessage(stage.proxy, framesOf(stage.proxy, "second"));
+      const abort = new AbortController();
+      const view = stage.open({ subscriptionName: "view" }, abort.signal);
+      const resume = await stalled;
+      if (end === "has finished") resume();
+      else abort.abort(new Error("aborted"));
+      await (end === "has finished" ? view : expect(view).rejects.toThrow("aborted"));
+      const left = end === "has finished" ? ["__compaction", "view"] : ["__compaction"];
+      await eventually(async () =>
+        expect((await context.admin.topics.getSubscriptions(context.topic)).toSorted()).toEqual(left),
+      );
+    });
+  }
 });
 
 onEachBroker("a table view that has loaded", (behaviour) => {

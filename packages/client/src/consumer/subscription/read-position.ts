@@ -128,7 +128,8 @@ export class ReadPosition<T> {
       if (end !== undefined && hasMessageAfter(end, this.#receiverQueue.lastRead, this.#start)) {
         // With key hash ranges, the broker may never send the entry.
         const isFiltered = options.keySharedPolicy !== undefined && !this.#isSkippingByTime;
-        if (isFiltered || totals.msgsReceived > msgsReceived || !(await this.#waitForEntry())) break;
+        if (isFiltered || totals.msgsReceived > msgsReceived) break;
+        if (!(await this.#waitForEntry()) && !(await this.#hasLostEnd(end))) break;
       } else if (end !== undefined && isFresh) {
         // Entries that wait to be decoded are not missing.
         if (!this.#receiverQueue.isDecoding) await this.#receiverQueue.gaps?.checkEnd();
@@ -139,6 +140,13 @@ export class ReadPosition<T> {
       }
     }
     return true;
+  }
+
+  /** A compaction can remove the last message, if that is a tombstone. Updates the cached end. */
+  async #hasLostEnd(end: CommandGetLastMessageIdResponse): Promise<boolean> {
+    if (!this.#partition.options.readCompacted) return false;
+    this.#topicEnd = await fetchTopicEnd(this.#partition);
+    return toLastMessageId(this.#topicEnd, -1, "").isBefore(toLastMessageId(end, -1, ""));
   }
 
   /** While this is true, only the entries themselves show whether any is late enough. */

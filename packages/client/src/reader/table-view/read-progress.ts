@@ -1,13 +1,13 @@
 import type { MessageId } from "@pulsewire/protocol";
 import { type Clock, Deferred, waitFor } from "@pulsewire/protocol/internal";
-import { TimeoutError } from "../../errors.ts";
+import { AlreadyClosedError, TimeoutError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { sleep } from "../../util/sleep.ts";
 import type { Reader } from "../reader.ts";
 
 /** Tracks the read position of each partition so that callers can wait to catch up. */
-export class ReadProgress {
-  readonly #reader: Reader<unknown>;
+export class ReadProgress<T = unknown> {
+  readonly #reader: Reader<T>;
   readonly #clock: Clock;
   /** Maximum time without progress while messages are available. */
   readonly #timeoutMs: number;
@@ -19,16 +19,33 @@ export class ReadProgress {
   readonly signal: AbortSignal = this.#ended.signal;
   #end: { readonly error: unknown } | undefined;
 
-  constructor(reader: Reader<unknown>, clock: Clock, timeoutMs: number) {
+  constructor(reader: Reader<T>, clock: Clock, timeoutMs: number) {
     this.#reader = reader;
     this.#clock = clock;
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Call after a message has been applied. */
-  onRead({ topic, messageId }: Pick<Message<unknown>, "topic" | "messageId">): void {
-    this.#last.set(topic, messageId);
-    this.onProgress();
+  /**
+   * Applies messages until the reader ends. Never rejects.
+   *
+   * @param onEnd gets the error with which current and future waiters reject
+   */
+  async follow(apply: (message: Message<T>) => void, onEnd?: (error: unknown) => void): Promise<void> {
+    let error: unknown;
+    try {
+      for await (const message of this.#reader) {
+        apply(message);
+        this.#last.set(message.topic, message.messageId);
+        this.onProgress();
+      }
+      error = new AlreadyClosedError("the table view is closed", { topic: this.#reader.topic });
+    } catch (thrown) {
+      error = thrown;
+    }
+    this.#end = { error };
+    this.#ended.abort(error);
+    this.#next?.reject(error);
+    onEnd?.(error);
   }
 
   /** Call after a seek. */
@@ -43,13 +60,6 @@ export class ReadProgress {
     this.#next = undefined;
   }
 
-  /** Call when reading stops. Current and future waiters reject with the error. */
-  onEnd(error: unknown): void {
-    this.#end ??= { error };
-    this.#ended.abort(error);
-    this.#next?.reject(error);
-  }
-
   /** The reason reading stopped, if it has. */
   get end(): { readonly error: unknown } | undefined {
     return this.#end;
@@ -59,7 +69,7 @@ export class ReadProgress {
    * Waits until all existing messages are read. The last message ids are fetched up front, so an active producer cannot
    * extend the wait. If a last message is compacted away or unreadable, the wait ends when the broker has no more.
    *
-   * @param isObsolete ends the wait early, because the ids belong to an earlier history
+   * @param isObsolete ends the wait early, as when the ids belong to an earlier history
    */
   async untilCaughtUp(signal: AbortSignal | undefined, isObsolete: () => boolean): Promise<void> {
     const ends = (await this.#wait(this.#reader.getLastMessageIds(), signal)).filter(({ entryId }) => entryId >= 0n);

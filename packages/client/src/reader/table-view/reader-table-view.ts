@@ -1,13 +1,7 @@
 import { isPromise, type Listener, onAbort, printAs, type TypedEmitter } from "@pulsewire/protocol/internal";
 import type { UnreadableMessage } from "../../consumer/consumer.ts";
 import type { ClientContext, Closable } from "../../core/client-context.ts";
-import {
-  AlreadyClosedError,
-  CryptoError,
-  InvalidMessageError,
-  PulsarError,
-  SchemaSerializationError,
-} from "../../errors.ts";
+import { CryptoError, InvalidMessageError, PulsarError, SchemaSerializationError } from "../../errors.ts";
 import { createEmitter, operatorLogOf, reportCallbackFailure } from "../../faults/background-faults.ts";
 import type { Message } from "../../message.ts";
 import { callOptions, refuseListenerOptions, requireEvent } from "../../options/call-options.ts";
@@ -15,6 +9,7 @@ import type { ConsumerStatistics } from "../../statistics/consumer-statistics.ts
 import { util } from "../../util/on-demand.cjs";
 import type { Reader, ReaderState } from "../reader.ts";
 import { ChangeStream } from "./change-stream.ts";
+import { DeletedKeys, type OpenSecondReader } from "./deleted-keys.ts";
 import { ReadProgress } from "./read-progress.ts";
 import { changeOf, readEntries, readEntry, readValues, type TableEntry, UnreadableValue } from "./table-entry.ts";
 import { TableReload } from "./table-reload.ts";
@@ -38,15 +33,19 @@ export class ReaderTableView<T> implements TableView<T> {
   readonly #emitter: TypedEmitter<TableViewEvents>;
   readonly #listeners: Set<Listener<TableChange<T>>> = new Set();
   readonly #streams: Set<ChangeStream<T>> = new Set();
-  readonly #progress: ReadProgress;
+  readonly #progress: ReadProgress<T>;
   readonly #reload: TableReload<TableEntry<T>>;
   readonly #skipsDamagedEntries: boolean;
 
-  /** @param reader starts at the earliest message. The view owns and closes it. */
+  /**
+   * @param reader starts at the earliest message. The view owns and closes it.
+   * @param open given for a compacted topic
+   */
   constructor(
     reader: TableReader<T>,
     context: ClientContext,
-    unreadableMessageListener?: Listener<UnreadableTableMessage>,
+    unreadableMessageListener: Listener<UnreadableTableMessage> | undefined,
+    open: OpenSecondReader | undefined,
   ) {
     const { clock, logger, operationTimeoutMs: timeoutMs } = context;
     this.topic = reader.topic;
@@ -55,12 +54,14 @@ export class ReaderTableView<T> implements TableView<T> {
     this.#context = context;
     this.#skipsDamagedEntries = unreadableMessageListener !== undefined;
     this.#emitter = createEmitter(logger);
-    this.#progress = new ReadProgress(reader, clock, timeoutMs);
+    const progress = new ReadProgress(reader, clock, timeoutMs);
+    this.#progress = progress;
     const what = `the table view of ${this.topic} is out of date, and keeps trying to reload`;
     this.#reload = new TableReload({
       reader,
       clock,
-      progress: this.#progress,
+      progress,
+      deletedKeys: open && new DeletedKeys({ open, context, progress, failureOf: (entry) => this.#failureOf(entry) }),
       onLoaded: (entries) => this.#replace(entries),
       onFailed: (error) => operatorLogOf(logger).failure("failed reload", "PULSEWIRE_CONSUMER_FAILED", what, error),
     });
@@ -71,7 +72,10 @@ export class ReaderTableView<T> implements TableView<T> {
     });
     if (unreadableMessageListener !== undefined) this.#emitter.on("unreadableMessage", unreadableMessageListener);
     reader.on("stateChange", (event) => this.#emitter.emit("stateChange", event));
-    void this.#follow();
+    void progress.follow(
+      (message) => this.#apply(message),
+      (error) => this.#onEnd(error),
+    );
   }
 
   get state(): ReaderState {
@@ -185,32 +189,28 @@ export class ReaderTableView<T> implements TableView<T> {
     return this.#emitter.on(name, listener);
   }
 
+  /** Waits for the first load. Call it before the application has the view, because it tells no listener of a deletion. */
+  load(signal: AbortSignal): Promise<void> {
+    return this.#reload.loadFirst(this.#entries, signal);
+  }
+
   /** Call when the reader cannot read an entry. Its keys are unknown, because a batch hides them. */
-  onUnreadableEntry({ messageId, error, isAcknowledged }: UnreadableMessage): void {
+  onUnreadableEntry(entry: UnreadableMessage): void {
+    const failure = this.#failureOf(entry);
+    if (failure !== undefined) this.#reload.onMissed(failure);
+    this.#progress.onProgress();
+    this.#emitter.emit("unreadableMessage", { key: undefined, messageId: entry.messageId, error: entry.error });
+  }
+
+  #failureOf({ error, isAcknowledged }: UnreadableMessage): PulsarError | undefined {
     // Only `cryptoFailureAction: "DISCARD"` acknowledges an entry that it cannot decrypt.
     const isSkipped = error.code === "CRYPTO" ? isAcknowledged : this.#skipsDamagedEntries;
-    if (!isSkipped) this.#reload.onMissed(incomplete(error));
-    this.#progress.onProgress();
-    this.#emitter.emit("unreadableMessage", { key: undefined, messageId, error });
+    return isSkipped ? undefined : incomplete(error);
   }
 
-  /** Applies messages until the reader ends. Never rejects. */
-  async #follow(): Promise<void> {
-    try {
-      for await (const message of this.#reader) this.#onMessage(message);
-      this.#onEnd(new AlreadyClosedError("the table view is closed", { topic: this.topic }));
-    } catch (error) {
-      this.#onEnd(error);
-    }
-  }
-
-  #onMessage(message: Message<T>): void {
+  #apply(message: Message<T>): void {
     const { key } = message;
-    if (key !== undefined) this.#apply(key, message);
-    this.#progress.onRead(message);
-  }
-
-  #apply(key: string, message: Message<T>): void {
+    if (key === undefined) return;
     let value: TableEntry<T> | null;
     try {
       value = message.data.length === 0 ? null : owned(message.value);
@@ -259,7 +259,6 @@ export class ReaderTableView<T> implements TableView<T> {
   }
 
   #onEnd(error: unknown): void {
-    this.#progress.onEnd(error);
     for (const stream of this.#streams) this.#endStream(stream, error);
   }
 

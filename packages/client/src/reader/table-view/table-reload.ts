@@ -5,6 +5,7 @@ import type { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { sleep } from "../../util/sleep.ts";
 import type { Reader } from "../reader.ts";
+import type { DeletedKeys } from "./deleted-keys.ts";
 import type { ReadProgress } from "./read-progress.ts";
 
 const RETRY_MS = 1000;
@@ -14,6 +15,7 @@ const MAX_RETRY_MS = 60_000;
 interface Parts<T> {
   readonly reader: Reader<unknown>;
   readonly progress: ReadProgress;
+  readonly deletedKeys: DeletedKeys | undefined;
   readonly clock: Clock;
   readonly onLoaded: (entries: ReadonlyMap<string, T>) => void;
   readonly onFailed: (error: unknown) => void;
@@ -39,6 +41,7 @@ export class TableReload<T> {
 
   /** Applies a message to the second table. Returns false if no reload is in progress. */
   apply(key: string, value: T | null, message: Message<unknown>): boolean {
+    this.#parts.deletedKeys?.onKey(key);
     if (this.#undecided !== undefined) this.#undecided.push([key, value, message]);
     else if (value === null) this.#entries?.delete(key);
     else this.#entries?.set(key, value);
@@ -77,6 +80,15 @@ export class TableReload<T> {
     } while (hasChanged());
   }
 
+  /** Waits until the view's own table has been loaded, or a reload has replaced it. */
+  async loadFirst(entries: Map<string, T>, signal: AbortSignal): Promise<void> {
+    const hasChanged = (): boolean => this.#changes > 0;
+    await this.untilCaughtUp(signal);
+    if (hasChanged()) return;
+    await this.#parts.deletedKeys?.removeFrom(entries, signal, hasChanged);
+    if (hasChanged()) await this.untilCaughtUp(signal);
+  }
+
   #run(delayMs: number): void {
     this.#attempt = this.#load(delayMs);
     this.#attempt.catch((error: unknown) => {
@@ -88,7 +100,7 @@ export class TableReload<T> {
   }
 
   async #load(delayMs: number): Promise<void> {
-    const { reader, progress, clock, onLoaded } = this.#parts;
+    const { reader, progress, deletedKeys, clock, onLoaded } = this.#parts;
     await sleep(delayMs, clock, progress.signal);
     let entries: Map<string, T>;
     const hasChanged = (): boolean => entries !== this.#entries;
@@ -101,6 +113,7 @@ export class TableReload<T> {
       await this.#rewind();
       progress.reset();
       await progress.untilCaughtUp(undefined, hasChanged);
+      await deletedKeys?.removeFrom(entries, progress.signal, () => hasChanged() || this.#missed !== undefined);
     } while (hasChanged());
     if (this.#missed !== undefined) throw this.#missed;
     this.missing = undefined;
