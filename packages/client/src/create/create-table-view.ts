@@ -1,7 +1,7 @@
 import type { UnreadableMessage } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { asUnreadable } from "../consumer/receiving/skipped-entries.ts";
-import type { ConsumerReader } from "../reader/consumer-reader.ts";
+import type { Reader } from "../reader/reader.ts";
 import type { ResolvedReaderOptions } from "../reader/reader-options.ts";
 import type { OpenSecondReader } from "../reader/table-view/deleted-keys.ts";
 import { ReaderTableView } from "../reader/table-view/reader-table-view.ts";
@@ -20,18 +20,19 @@ export async function createTableView<T>(
   context: ConsumerContext,
   signal: AbortSignal,
 ): Promise<ReaderTableView<T>> {
-  const { topics, forceTopicCreation } = options.reader;
+  const { topics, forceTopicCreation, keyHashRanges } = options.reader;
   if (options.requireCompaction) {
     for (const topic of topics) await requireCompaction(topic, context, { signal, forceTopicCreation });
   }
   // One partition may deliver entries while another still connects.
   const early: UnreadableMessage[] = [];
   let view: ReaderTableView<T> | undefined;
-  const reader = await openReader(options.reader, context, signal, (entry) => {
-    if (view === undefined) early.push(entry);
-    else view.onUnreadableEntry(entry);
-  });
-  const openSecond = options.requireCompaction ? secondReader(options.reader, context) : undefined;
+  const reader = await createReader(options.reader, context, signal, (created) =>
+    listenForUnreadable(created, (entry) => (view === undefined ? early.push(entry) : view.onUnreadableEntry(entry))),
+  );
+  // With key hash ranges, the view never follows the originals, so it could miss the new message of an unseen key.
+  const isChecked = options.requireCompaction && keyHashRanges === undefined;
+  const openSecond = isChecked ? secondReader(options.reader, context) : undefined;
   view = new ReaderTableView(reader, context, options.unreadableMessageListener, openSecond);
   for (const entry of early.splice(0)) view.onUnreadableEntry(entry);
   try {
@@ -43,23 +44,16 @@ export async function createTableView<T>(
   }
 }
 
-function openReader<T>(
-  options: ResolvedReaderOptions<T>,
-  context: ConsumerContext,
-  signal: AbortSignal,
-  onUnreadable: (entry: UnreadableMessage) => void,
-): Promise<ConsumerReader<T>> {
-  return createReader(options, context, signal, (created) => {
-    created.on("unreadableMessage", onUnreadable);
-    created.on("chunksDiscarded", (chunks) => {
-      const entry = asUnreadable(chunks);
-      if (entry !== undefined) onUnreadable(entry);
-    });
+function listenForUnreadable<T>(reader: Reader<T>, listener: (entry: UnreadableMessage) => void): void {
+  reader.on("unreadableMessage", listener);
+  reader.on("chunksDiscarded", (chunks) => {
+    const entry = asUnreadable(chunks);
+    if (entry !== undefined) listener(entry);
   });
 }
 
 function secondReader<T>(first: ResolvedReaderOptions<T>, context: ConsumerContext): OpenSecondReader {
-  return async (signal, onUnreadable) => {
+  return async (signal, { onUnreadable, onInterrupted }) => {
     const options = {
       ...first,
       subscriptionName: `${first.subscriptionName}-temporary-${crypto().randomUUID()}`,
@@ -69,7 +63,12 @@ function secondReader<T>(first: ResolvedReaderOptions<T>, context: ConsumerConte
       skipListener: undefined,
     };
     try {
-      return await openReader(options, context, signal, onUnreadable);
+      return await createReader(options, context, signal, (created) => {
+        listenForUnreadable(created, onUnreadable);
+        created.on("gap", onInterrupted);
+        created.on("historyChange", onInterrupted);
+        created.on("stateChange", ({ state }) => state === "reconnecting" && onInterrupted());
+      });
     } catch (error) {
       if (REFUSALS.some((code) => hasCode(error, code))) return undefined;
       throw error;

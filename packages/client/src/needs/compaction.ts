@@ -13,7 +13,7 @@ export const COMPACTION_THRESHOLD_MB = 10;
  * Returns whether a partition has the subscription, or undefined if the broker refuses to say. It subscribes under that
  * name without durability, which the broker refuses before it touches a real one, and which stores nothing.
  *
- * @throws PulsarError if it is retryable, or if the broker cannot be reached
+ * @throws PulsarError if it is retryable, if the broker cannot be reached, or if the topic has no room for a consumer
  */
 export async function isCompacted(
   topic: string,
@@ -35,9 +35,9 @@ export async function isCompacted(
       void close();
       throw error;
     }
-    // Brokers look for the durable subscription first. This is another client's check, or a limit on consumers.
+    if (error.retryable || error.message.includes("Topic reached max")) throw error;
+    // Brokers look for the durable subscription first, so this is another client's check.
     if (error.code === "CONSUMER_BUSY") return false;
-    if (error.retryable) throw error;
     return /(?<!Non)Durable subscription with the same name/u.test(error.message) || undefined;
   }
   // The broker cannot create the real subscription until this one is gone.

@@ -6,6 +6,7 @@ import type { ClientContext } from "../core/client-context.ts";
 import { PulsarError } from "../errors.ts";
 import { requiredPrefixOf } from "../faults/missing-grant.ts";
 import { parseTopic } from "../topics/topic-partitions.ts";
+import { hasCode } from "../util/has-code.ts";
 import { crypto } from "../util/on-demand.cjs";
 import { isCompacted } from "./compaction.ts";
 
@@ -89,7 +90,10 @@ export class Probes {
   /** Returns undefined if the broker refuses to say. */
   isCompacted(partition: string): Promise<boolean | undefined> {
     const options = { signal: this.#signal, forceTopicCreation: false };
-    return this.#once(["compacted", partition], () => isCompacted(partition, this.#context, options));
+    const onError = (error: unknown): undefined => {
+      if (!hasCode(error, "CONSUMER_BUSY")) throw error;
+    };
+    return this.#once(["compacted", partition], () => isCompacted(partition, this.#context, options).catch(onError));
   }
 
   /** Tries a producer on a topic that exists. The broker checks the grant first, so any other refusal proves it. */

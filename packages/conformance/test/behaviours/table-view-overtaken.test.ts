@@ -322,6 +322,58 @@ onEachBroker("a table view's second read", (behaviour) => {
     expect((await view).get("d")).toBe("2");
   });
 
+  for (const isIdle of [false, true]) {
+    behaviour(
+      `keeps every key if it resumes in a deleted ledger of ${isIdle ? "an idle" : "a busy"} topic`,
+      async (context) => {
+        const stage = await setUp(context);
+        await fill(stage);
+        const stalled = stallAfterMessage(stage.proxy, framesOf(stage.proxy, "second"));
+        const view = stage.open();
+        const resume = await stalled;
+        const reconnect = disconnect(stage.proxy);
+        resume();
+        await stage.deleteOriginals();
+        if (!isIdle) await stage.send("deleted", "2");
+        reconnect();
+        expect([...(await view).keys()].toSorted()).toEqual([...KEPT, "deleted"]);
+      },
+      120_000,
+      ["long"],
+    );
+  }
+
+  for (const cuts of [4, 5]) {
+    behaviour(
+      `${cuts < 5 ? "is repeated" : "gives up"} after ${cuts} interruptions that lose a message`,
+      async (context) => {
+        const stage = await setUp(context, 2);
+        await fill(stage);
+        const isSecond = framesOf(stage.proxy, "second");
+        const reads = new Set<string>();
+        let isResumed = true;
+        stage.proxy.onFrame(({ command, connection }) => {
+          if (command.type === "SUBSCRIBE" && isSecond(command.body.consumerId)) {
+            if (!reads.has(command.body.subscription)) isResumed = false;
+            reads.add(command.body.subscription);
+          }
+          if (command.type !== "MESSAGE" || reads.size > cuts) return pass;
+          const { consumerId, messageId } = command.body;
+          if (!isSecond(consumerId) || messageId.entryId !== 1) return pass;
+          if (!isResumed) {
+            isResumed = true;
+            return { kind: "cut", bytes: 0 };
+          }
+          connection.inject("toBroker", encodeCommand("FLOW", { consumerId, messagePermits: 1 }));
+          return { kind: "drop" };
+        });
+        const view = stage.open();
+        if (cuts < 5) expect([(await view).size, reads.size]).toEqual([5, 5]);
+        else await expect(view).rejects.toMatchObject({ code: "NOT_CONNECTED" });
+      },
+    );
+  }
+
   for (const skips of [false, true]) {
     behaviour(
       `takes no damaged entry for a deletion, if the view ${skips ? "skips" : "refuses"} them`,
@@ -340,15 +392,13 @@ onEachBroker("a table view's second read", (behaviour) => {
     );
   }
 
-  behaviour("is left out if the topic has no room for it", async (context) => {
-    const { admin, namespace, topic } = context;
+  behaviour("is left out if the topic has no room for it, and another view names the limit", async (context) => {
+    const { admin, namespace } = context;
     await admin.namespaces.setMaxConsumersPerTopic(namespace, 1);
     const stage = await setUp(context);
     await fill(stage);
     const view = await stage.open();
-    await expect(stage.direct.createReader({ topic, startMessageId: "earliest" })).rejects.toMatchObject({
-      code: "CONSUMER_BUSY",
-    });
+    await expect(stage.open()).rejects.toThrow("max consumers limit");
     expect(view.size).toBe(5);
   });
 

@@ -101,7 +101,7 @@ async function* checkLimit(
   const counts = names.flatMap((name) => {
     const { publishers = [], subscriptions = {} } = all.get(name) ?? {};
     const listed = { uses: onPartition(scope.uses, scope, name), declared: onPartition(scope.declared, scope, name) };
-    // A running client's check is gone in a moment.
+    // A running client's check does not last.
     const lasting = Object.entries(subscriptions).filter(
       ([each, { isDurable }]) => isDurable || !isSideSubscription(each),
     );

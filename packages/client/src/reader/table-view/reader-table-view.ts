@@ -61,7 +61,9 @@ export class ReaderTableView<T> implements TableView<T> {
       reader,
       clock,
       progress,
-      deletedKeys: open && new DeletedKeys({ open, context, progress, failureOf: (entry) => this.#failureOf(entry) }),
+      deletedKeys:
+        open &&
+        new DeletedKeys({ topic: this.topic, open, context, progress, failureOf: (entry) => this.#failureOf(entry) }),
       onLoaded: (entries) => this.#replace(entries),
       onFailed: (error) => operatorLogOf(logger).failure("failed reload", "PULSEWIRE_CONSUMER_FAILED", what, error),
     });

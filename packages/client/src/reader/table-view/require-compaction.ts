@@ -4,6 +4,7 @@ import { NotAllowedError } from "../../errors.ts";
 import { COMPACTION_THRESHOLD_MB, isCompacted } from "../../needs/compaction.ts";
 import { retry } from "../../session/retry.ts";
 import { findPartitions, parseTopic, type TopicPartition } from "../../topics/topic-partitions.ts";
+import { hasCode } from "../../util/has-code.ts";
 import { sleep } from "../../util/sleep.ts";
 
 /**
@@ -26,7 +27,11 @@ export async function requireCompaction(
   const check = async (partition: TopicPartition): Promise<void> => {
     const attempt = (): Promise<boolean | undefined> => isCompacted(partition.topic, context, options);
     const ask = (): Promise<boolean | undefined> => retry(attempt, { timeoutMs, backoff, clock, random, signal });
-    if ((await ask()) !== false) return;
+    // Another view's check may have the last slot.
+    const first = await ask().catch((error: unknown) =>
+      hasCode(error, "CONSUMER_BUSY") ? false : Promise.reject(error),
+    );
+    if (first !== false) return;
     await sleep(SETTLE_MS, clock, signal);
     if ((await ask()) === false) throw notCompacted(name.toString());
   };
