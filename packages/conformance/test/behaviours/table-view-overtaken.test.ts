@@ -256,7 +256,23 @@ onEachBroker("a table view's load that a compaction overtakes", (behaviour) => {
     }
   }
 
-  behaviour("drops such a key in a reload, and tells the listeners", async (context) => {
+  behaviour(
+    "keeps every key if it resumes in a deleted ledger, just before the first stored entry",
+    async (context) => {
+      const stage = await setUp(context);
+      await fill(stage).then(stage.deleteOriginals);
+      await stage.send("last");
+      const stalled = stallAfterMessage(stage.proxy, framesOf(stage.proxy, "own"));
+      const view = stage.open();
+      const resume = await stalled;
+      const reconnect = disconnect(stage.proxy);
+      resume();
+      await stage.unload().then(reconnect);
+      expect([...(await view).keys()].toSorted()).toEqual([...KEPT, "deleted", "last"]);
+    },
+  );
+
+  behaviour("drops a deleted key in a reload, and tells the listeners", async (context) => {
     const stage = await setUp(context);
     const isOwn = framesOf(stage.proxy, "own");
     await fill(stage);

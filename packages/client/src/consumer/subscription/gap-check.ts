@@ -170,7 +170,12 @@ export class GapCheck {
     else if (isDeleted || !isAfter(end, position)) this.#isResumed = false;
   }
 
-  /** A table view that reads the originals reloads at any doubt, because the compacted topic has what it may have missed. */
+  /** A table view of a compacted topic can read again whatever it may have missed. */
+  get #canReload(): boolean {
+    return this.#queue.load !== undefined;
+  }
+
+  /** A table view that reads the originals reloads at any doubt. */
   get #isStrict(): boolean {
     return this.#queue.load?.isFollowing === true;
   }
@@ -211,7 +216,7 @@ export class GapCheck {
     const witness = this.#witnesses.find(({ ledger }) => ledger < next.ledger);
     // A stored witness was skipped on purpose, as by a TTL. If the broker does not say, it is still missing.
     const isProven = witness !== undefined && !(await this.#probes.isStored(witness).catch(() => false));
-    const isSuspected = !isProven && (await this.#hasSkipped(position, end).catch(() => this.#isStrict));
+    const isSuspected = !isProven && (await this.#hasSkipped(position, end).catch(() => this.#canReload));
     if (epoch !== this.#epoch) return;
     if (isProven || isSuspected) await this.#reportGap(end, isProven);
     else this.#advance(end);
@@ -220,8 +225,11 @@ export class GapCheck {
   /** Whether entries may have disappeared. They need not have been messages. */
   async #hasSkipped(position: EntryPosition, end: EntryPosition): Promise<boolean> {
     // Brokers delete whole ledgers from the start, so nothing is missing while they store the position's.
-    if (this.#isStrict && position.ledger !== end.ledger)
-      return isAfter(await this.#probes.cursorAt(MessageId.earliest), position);
+    // Apache Pulsar 4.0 also skips the compacted messages of deleted ledgers when a read resumes in one.
+    if (this.#canReload && position.ledger !== end.ledger) {
+      if (isAfter(await this.#probes.cursorAt(MessageId.earliest), position)) return true;
+      if (this.#isStrict) return false;
+    }
     if (!this.#isResumed) return false;
     // A compaction also removes the tombstones that the reader has yet to see.
     if (this.#partition.options.readCompacted && entriesUpTo(position, end) > this.#markers) return true;
