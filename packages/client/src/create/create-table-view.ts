@@ -3,7 +3,7 @@ import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { asUnreadable } from "../consumer/receiving/skipped-entries.ts";
 import type { Reader } from "../reader/reader.ts";
 import type { ResolvedReaderOptions } from "../reader/reader-options.ts";
-import type { OpenSecondReader } from "../reader/table-view/deleted-keys.ts";
+import type { OpenSecondReader } from "../reader/table-view/load-check.ts";
 import { ReaderTableView } from "../reader/table-view/reader-table-view.ts";
 import { requireCompaction } from "../reader/table-view/require-compaction.ts";
 import type { ResolvedTableViewOptions } from "../reader/table-view/table-view-options.ts";

@@ -338,6 +338,39 @@ onEachBroker("a table view's second read", (behaviour) => {
     expect((await view).get("d")).toBe("2");
   });
 
+  for (const skips of [1, 3, 4]) {
+    behaviour(
+      `${skips < 4 ? "reloads" : "gives up"} if the broker leaves a key out of ${skips} loads`,
+      async (context) => {
+        const stage = await setUp(context);
+        await fill(stage).then(stage.compact);
+        const isOwn = framesOf(stage.proxy, "own");
+        stage.proxy.onFrame(({ command, connection }) => {
+          if (command.type !== "MESSAGE" || stage.count("SEEK") >= skips) return pass;
+          const { consumerId, messageId } = command.body;
+          if (!isOwn(consumerId) || messageId.entryId !== 1) return pass;
+          connection.inject("toBroker", encodeCommand("FLOW", { consumerId, messagePermits: 1 }));
+          return { kind: "drop" };
+        });
+        const view = stage.open();
+        if (skips < 4) expect([(await view).has("a"), stage.count("SEEK")]).toEqual([true, skips]);
+        else await expect(view).rejects.toThrow("left keys out of 4 loads");
+      },
+    );
+  }
+
+  behaviour("does not reload for keys that are deleted or added around it", async (context) => {
+    const stage = await setUp(context);
+    await fill(stage).then(() => stage.send("deleted", null));
+    const stalled = stallAfterMessage(stage.proxy, framesOf(stage.proxy, "second"));
+    const view = stage.open();
+    const resume = await stalled;
+    await stage.send("d", null).then(() => stage.send("new"));
+    resume();
+    const loaded = await view;
+    expect([[...loaded.keys()].toSorted(), stage.count("SEEK")]).toEqual([["a", "b", "c", "new"], 0]);
+  });
+
   for (const isIdle of [false, true]) {
     behaviour(
       `keeps every key if it resumes in a deleted ledger of ${isIdle ? "an idle" : "a busy"} topic`,

@@ -1,6 +1,6 @@
 // A compaction that overtakes a compacted read also removes the tombstones that the reader has yet to get, and nothing
 // shows that. So a table view reads compacted only what the topic had when its load began, and then the original entries.
-// `DeletedKeys` checks the compacted part.
+// `LoadCheck` checks the compacted part.
 
 import { MessageId, type MessageIdData } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";

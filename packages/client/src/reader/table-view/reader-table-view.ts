@@ -9,7 +9,7 @@ import type { ConsumerStatistics } from "../../statistics/consumer-statistics.ts
 import { util } from "../../util/on-demand.cjs";
 import type { Reader, ReaderState } from "../reader.ts";
 import { ChangeStream } from "./change-stream.ts";
-import { DeletedKeys, type OpenSecondReader } from "./deleted-keys.ts";
+import { LoadCheck, type OpenSecondReader } from "./load-check.ts";
 import { ReadProgress } from "./read-progress.ts";
 import { changeOf, readEntries, readEntry, readValues, type TableEntry, UnreadableValue } from "./table-entry.ts";
 import { TableReload } from "./table-reload.ts";
@@ -61,9 +61,9 @@ export class ReaderTableView<T> implements TableView<T> {
       reader,
       clock,
       progress,
-      deletedKeys:
+      check:
         open &&
-        new DeletedKeys({ topic: this.topic, open, context, progress, failureOf: (entry) => this.#failureOf(entry) }),
+        new LoadCheck({ topic: this.topic, open, context, progress, failureOf: (entry) => this.#failureOf(entry) }),
       onLoaded: (entries) => this.#replace(entries),
       onFailed: (error) => operatorLogOf(logger).failure("failed reload", "PULSEWIRE_CONSUMER_FAILED", what, error),
     });

@@ -5,7 +5,7 @@ import type { PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { sleep } from "../../util/sleep.ts";
 import type { Reader } from "../reader.ts";
-import type { DeletedKeys } from "./deleted-keys.ts";
+import type { LoadCheck } from "./load-check.ts";
 import type { ReadProgress } from "./read-progress.ts";
 
 const RETRY_MS = 1000;
@@ -15,7 +15,7 @@ const MAX_RETRY_MS = 60_000;
 interface Parts<T> {
   readonly reader: Reader<unknown>;
   readonly progress: ReadProgress;
-  readonly deletedKeys: DeletedKeys | undefined;
+  readonly check: LoadCheck | undefined;
   readonly clock: Clock;
   readonly onLoaded: (entries: ReadonlyMap<string, T>) => void;
   readonly onFailed: (error: unknown) => void;
@@ -41,7 +41,7 @@ export class TableReload<T> {
 
   /** Applies a message to the second table. Returns false if no reload is in progress. */
   apply(key: string, value: T | null, message: Message<unknown>): boolean {
-    this.#parts.deletedKeys?.onKey(key);
+    this.#parts.check?.onKey(key, value === null);
     if (this.#undecided !== undefined) this.#undecided.push([key, value, message]);
     else if (value === null) this.#entries?.delete(key);
     else this.#entries?.set(key, value);
@@ -85,7 +85,7 @@ export class TableReload<T> {
     const hasChanged = (): boolean => this.#changes > 0;
     await this.untilCaughtUp(signal);
     if (hasChanged()) return;
-    await this.#parts.deletedKeys?.removeFrom(entries, signal, hasChanged);
+    if ((await this.#parts.check?.run(entries, signal, hasChanged)) === false) this.start();
     if (hasChanged()) await this.untilCaughtUp(signal);
   }
 
@@ -100,7 +100,7 @@ export class TableReload<T> {
   }
 
   async #load(delayMs: number): Promise<void> {
-    const { reader, progress, deletedKeys, clock, onLoaded } = this.#parts;
+    const { reader, progress, check, clock, onLoaded } = this.#parts;
     await sleep(delayMs, clock, progress.signal);
     let entries: Map<string, T>;
     const hasChanged = (): boolean => entries !== this.#entries;
@@ -110,10 +110,12 @@ export class TableReload<T> {
       entries = new Map();
       this.#entries = entries;
       this.#missed = undefined;
+      check?.onReload();
       await this.#rewind();
       progress.reset();
       await progress.untilCaughtUp(undefined, hasChanged);
-      await deletedKeys?.removeFrom(entries, progress.signal, () => hasChanged() || this.#missed !== undefined);
+      const isObsolete = (): boolean => hasChanged() || this.#missed !== undefined;
+      if ((await check?.run(entries, progress.signal, isObsolete)) === false) this.start();
     } while (hasChanged());
     if (this.#missed !== undefined) throw this.#missed;
     this.missing = undefined;
