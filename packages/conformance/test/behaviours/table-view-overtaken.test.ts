@@ -359,6 +359,22 @@ onEachBroker("a table view's second read", (behaviour) => {
     );
   }
 
+  behaviour("reloads again if a reload has skipped every key", async (context) => {
+    const stage = await setUp(context);
+    await fill(stage).then(stage.compact);
+    await stage.send("deleted", null);
+    const isOwn = framesOf(stage.proxy, "own");
+    stage.proxy.onFrame(({ command, connection }) => {
+      if (command.type !== "MESSAGE" || !isOwn(command.body.consumerId)) return pass;
+      const { consumerId, messageId } = command.body;
+      const skipped = [[1], [0, 1, 2, 3, 4]][stage.count("SEEK")] ?? [];
+      if (!skipped.includes(Number(messageId.entryId))) return pass;
+      connection.inject("toBroker", encodeCommand("FLOW", { consumerId, messagePermits: 1 }));
+      return { kind: "drop" };
+    });
+    expect([...(await stage.open()).keys()].toSorted()).toEqual(KEPT);
+  });
+
   behaviour("does not reload for keys that are deleted or added around it", async (context) => {
     const stage = await setUp(context);
     await fill(stage).then(() => stage.send("deleted", null));

@@ -50,6 +50,7 @@ export class LoadCheck {
   #unseen: Set<string> | undefined;
   /** Consecutive loads that have missed a key. */
   #failedLoads = 0;
+  #isReload = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -57,6 +58,7 @@ export class LoadCheck {
 
   onReload(): void {
     this.#deleted = new Set();
+    this.#isReload = true;
   }
 
   /** Call for each message of the view's own reader. */
@@ -76,7 +78,7 @@ export class LoadCheck {
     const absent = new Set<string>();
     this.#unseen = unseen;
     try {
-      if (table.size === 0 || isObsolete()) return true;
+      if ((table.size === 0 && !this.#isReload) || isObsolete()) return true;
       const isComplete = await this.#read({ table, unseen, absent }, signal, isObsolete);
       // Newer messages explain the other differences.
       await this.#parts.progress.untilCaughtUp(signal, isObsolete);
@@ -101,6 +103,7 @@ export class LoadCheck {
       const outcome = await this.#readOnce(comparison, signal, isObsolete);
       if (outcome !== "interrupted") return outcome === "complete";
     }
+    if (comparison.unseen.size === 0) return true;
     const { topic } = this.#parts;
     throw new NotConnectedError(`the table view's second read was interrupted ${MAX_READS} times`, { topic });
   }
@@ -129,7 +132,9 @@ export class LoadCheck {
     try {
       progress = new ReadProgress(reader, context.clock, context.operationTimeoutMs);
       void progress.follow(({ key, data }) => {
-        if (key !== undefined && !unseen.delete(key) && data.length > 0 && !table.has(key)) absent.add(key);
+        if (key === undefined || unseen.delete(key)) return;
+        if (data.length === 0) absent.delete(key);
+        else if (!table.has(key)) absent.add(key);
       });
       await progress.untilCaughtUp(signal, isObsolete);
     } catch (error) {
@@ -137,8 +142,9 @@ export class LoadCheck {
     } finally {
       await reader.close();
     }
-    if (unseen.size === 0 || isObsolete()) return "complete";
+    if (isObsolete()) return "complete";
     if (isInterrupted) return "interrupted";
+    if (unseen.size === 0) return "complete";
     if (failure !== undefined) throw failure;
     return hasSkipped ? "incomplete" : "complete";
   }

@@ -1,7 +1,7 @@
 import { MessageId } from "@pulsewire/protocol";
 import { type Clock, untilAborted } from "@pulsewire/protocol/internal";
 import { ReceivedMessage } from "../../consumer/receiving/received-message.ts";
-import type { PulsarError } from "../../errors.ts";
+import { BrokerPersistenceError, type PulsarError } from "../../errors.ts";
 import type { Message } from "../../message.ts";
 import { sleep } from "../../util/sleep.ts";
 import type { Reader } from "../reader.ts";
@@ -34,6 +34,8 @@ export class TableReload<T> {
   #missed: PulsarError | undefined;
   #attempt: Promise<void> | undefined;
   #changes = 0;
+  /** Set while a failure goes to the call that creates the view. */
+  #isOpening = false;
 
   constructor(parts: Parts<T>) {
     this.#parts = parts;
@@ -83,10 +85,13 @@ export class TableReload<T> {
   /** Waits until the view's own table has been loaded, or a reload has replaced it. */
   async loadFirst(entries: Map<string, T>, signal: AbortSignal): Promise<void> {
     const hasChanged = (): boolean => this.#changes > 0;
+    this.#isOpening = true;
     await this.untilCaughtUp(signal);
-    if (hasChanged()) return;
-    if ((await this.#parts.check?.run(entries, signal, hasChanged)) === false) this.start();
-    if (hasChanged()) await this.untilCaughtUp(signal);
+    if (!hasChanged()) {
+      if ((await this.#parts.check?.run(entries, signal, hasChanged)) === false) this.start();
+      if (hasChanged()) await this.untilCaughtUp(signal);
+    }
+    this.#isOpening = false;
   }
 
   #run(delayMs: number): void {
@@ -94,8 +99,9 @@ export class TableReload<T> {
     this.#attempt.catch((error: unknown) => {
       const { state } = this.#parts.reader;
       if (state !== "ready" && state !== "reconnecting") return;
-      this.#parts.onFailed(error);
-      this.#run(error === this.#missed ? Math.min(2 * delayMs + RETRY_MS, MAX_RETRY_MS) : RETRY_MS);
+      if (!this.#isOpening) this.#parts.onFailed(error);
+      const hasReadAll = error === this.#missed || error instanceof BrokerPersistenceError;
+      this.#run(hasReadAll ? Math.min(2 * delayMs + RETRY_MS, MAX_RETRY_MS) : RETRY_MS);
     });
   }
 
