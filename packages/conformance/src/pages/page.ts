@@ -13,6 +13,8 @@ export interface Page {
   readonly isOld: boolean;
   /** The channels that the next connection asks for, in its token. */
   channels: readonly string[];
+  /** Set from a timeout until the page is connected again. */
+  hasTimedOut?: boolean;
 }
 
 interface Visit {
@@ -45,6 +47,7 @@ function follow(page: Page, { url, topic, dice, signal }: Visit): Promise<void> 
       return String(channels);
     },
     onStateChange: ({ state, error }) => {
+      page.hasTimedOut = state !== "ready" && (page.hasTimedOut === true || error?.code === "TIMEOUT");
       if (state === "ready") model.onReady(channels);
       else if (error !== undefined) model.trace.push(error.message);
     },

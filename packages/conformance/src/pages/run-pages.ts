@@ -16,6 +16,8 @@ import { chooseChannels, chooseSettings, type Settings } from "./settings.ts";
 const FIRST_PAGES = 16;
 const STEPS = 70;
 const CATCH_UP_MS = 30_000;
+/** A page whose server is slow makes short attempts for 28 s, and only then one of 45 s. */
+const RECONNECT_MS = 60_000;
 const LONG_AGE_MS = 10_000;
 
 type Context = BehaviourContext<BrokerUnderTest>;
@@ -87,12 +89,14 @@ export async function runPages(context: Context, seed: number): Promise<void> {
   };
   const lackOf = (page: Page | undefined): string | undefined => page?.model.lacks(isDeployed && !page.isOld);
   const catchUp = async (): Promise<void> => {
-    let [awaited, deadline] = ["", 0];
+    let [awaited, deadline, latestDeadline] = ["", 0, 0];
     for (;;) {
       const late = pages.find((page) => lackOf(page) !== undefined);
       // On a busy machine a page is slow, but only one that has lost a message stops.
       const next = `${late?.name} ${lackOf(late)}`;
-      if (next !== awaited) [awaited, deadline] = [next, performance.now() + CATCH_UP_MS];
+      const renewed = performance.now() + CATCH_UP_MS;
+      if (next !== awaited) [awaited, deadline, latestDeadline] = [next, renewed, renewed + RECONNECT_MS];
+      if (late?.hasTimedOut === true) deadline = Math.min(renewed, latestDeadline);
       // There, streams can also reach their maximum age before a reader opens. A longer age brings no lost message back.
       if (performance.now() > deadline && (application.settings.maxAgeMs ?? LONG_AGE_MS) < LONG_AGE_MS) {
         application.settings = { ...settings, maxAgeMs: LONG_AGE_MS };

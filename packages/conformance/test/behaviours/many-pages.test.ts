@@ -10,7 +10,7 @@ onEachBroker("many pages with channels", (behaviour) => {
   describe("each get all of their own data and no other", { concurrent: false }, () => {
     for (let seed = first; seed <= last; seed++) {
       const tags = seed < first + SEEDS_IN_GATE ? [] : ["long"];
-      behaviour(`PULSEWIRE_PAGE_SEEDS=${seed}`, (context) => runPages(context, seed), 120_000, tags);
+      behaviour(`PULSEWIRE_PAGE_SEEDS=${seed}`, (context) => runPages(context, seed), 240_000, tags);
     }
   });
 });
