@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { fuzzBudget } from "../../../protocol/test/fuzz-budget.ts";
 import { BrokerModel } from "./broker-model.ts";
 
 type Step =
@@ -45,8 +46,6 @@ async function take(model: BrokerModel, action: Step): Promise<void> {
   }
 }
 
-const seconds = Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10);
-
 describe("consumer under random operations", () => {
   it("conserves permits, never redelivers acknowledged messages and drains the backlog", async () => {
     await fc.assert(
@@ -65,7 +64,7 @@ describe("consumer under random operations", () => {
           expect(model.broker.clock.pendingTimers).toBe(0);
         },
       ),
-      { numRuns: 100_000, interruptAfterTimeLimit: seconds * 200 },
+      fuzzBudget(8),
     );
   }, 120_000);
 });

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { fuzzBudget } from "../../../protocol/test/fuzz-budget.ts";
 import type { FakeConnection } from "./fake-connection.ts";
 import { FakeBroker, send } from "./producer-fixture.ts";
 
@@ -50,9 +51,6 @@ class Store {
     return send;
   }
 }
-
-/** Time budget, scaled by PULSEWIRE_FUZZ_SECONDS. */
-const BUDGET_MS = Math.max(500, Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10) * 100);
 
 it("keeps order and settles every send once, with its own receipt or a typed error, under random faults", async () => {
   await fc.assert(
@@ -121,7 +119,7 @@ it("keeps order and settles every send once, with its own receipt or a typed err
       expect([broker.memory.used, broker.memory.waiting, broker.clock.pendingTimers]).toEqual([0, 0, 0]);
       expect(producer.statistics()).toMatchObject({ pendingQueueSize: 0, pendingQueueBytes: 0, waitingMessages: 0 });
     }),
-    { numRuns: 100_000, interruptAfterTimeLimit: BUDGET_MS },
+    fuzzBudget(8),
   );
 }, 60_000);
 

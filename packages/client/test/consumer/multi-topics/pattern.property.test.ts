@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { fuzzBudget } from "../../../../protocol/test/fuzz-budget.ts";
 import { AuthorizationError, NotConnectedError, TopicNotFoundError } from "../../../src/errors.ts";
 import { reactions } from "../../util/manual-clock.ts";
 import { PatternFixture, PERIOD_MS } from "./pattern-fixture.ts";
@@ -101,8 +102,6 @@ class FlakyCluster {
   }
 }
 
-const seconds = Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10);
-
 describe("pattern consumer under random topic changes", () => {
   it("converges on one consumer per matching topic and cleans up on close", async () => {
     await fc.assert(
@@ -125,7 +124,7 @@ describe("pattern consumer under random topic changes", () => {
         expect(fixture.services.some(({ hasWatcher }) => hasWatcher)).toBe(false);
         expect(fixture.clock.pendingTimers).toBe(0);
       }),
-      { numRuns: 100_000, interruptAfterTimeLimit: seconds * 200 },
+      fuzzBudget(8),
     );
   }, 120_000);
 });

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { fuzzBudget } from "../../../../protocol/test/fuzz-budget.ts";
 import type { MultiTopicsConsumer } from "../../../src/consumer/multi-topics/multi-topics-consumer.ts";
 import { AuthorizationError, BrokerMetadataError } from "../../../src/errors.ts";
 import { reactions } from "../../util/manual-clock.ts";
@@ -141,8 +142,6 @@ class Scenario {
   }
 }
 
-const seconds = Number(process.env["PULSEWIRE_FUZZ_SECONDS"] ?? 10);
-
 describe("multi-topic consumer under random faults", () => {
   it("consumes exactly the partitions of its reported topics and cleans up on close", async () => {
     await fc.assert(
@@ -161,7 +160,7 @@ describe("multi-topic consumer under random faults", () => {
         expect(fixture.attached).toEqual([]);
         expect(fixture.clock.pendingTimers).toBe(0);
       }),
-      { numRuns: 100_000, interruptAfterTimeLimit: seconds * 200 },
+      fuzzBudget(8),
     );
   }, 120_000);
 });
