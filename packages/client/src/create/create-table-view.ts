@@ -1,6 +1,7 @@
 import type { UnreadableMessage } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { asUnreadable } from "../consumer/receiving/skipped-entries.ts";
+import { sideSubscriptionName } from "../consumer/subscription/side-subscription.ts";
 import type { Reader } from "../reader/reader.ts";
 import type { ResolvedReaderOptions } from "../reader/reader-options.ts";
 import type { OpenSecondReader } from "../reader/table-view/load-check.ts";
@@ -8,7 +9,6 @@ import { ReaderTableView } from "../reader/table-view/reader-table-view.ts";
 import { requireCompaction } from "../reader/table-view/require-compaction.ts";
 import type { ResolvedTableViewOptions } from "../reader/table-view/table-view-options.ts";
 import { hasCode } from "../util/has-code.ts";
-import { crypto } from "../util/on-demand.cjs";
 import { createReader } from "./create-reader.ts";
 
 /** A policy may allow only the view's own subscription. */
@@ -56,7 +56,7 @@ function secondReader<T>(first: ResolvedReaderOptions<T>, context: ConsumerConte
   return async (signal, { onUnreadable, onInterrupted }) => {
     const options = {
       ...first,
-      subscriptionName: `${first.subscriptionName}-temporary-${crypto().randomUUID()}`,
+      subscriptionName: sideSubscriptionName(first.subscriptionName),
       followsOriginals: false,
       autoUpdatePartitions: false,
       forceTopicCreation: false,

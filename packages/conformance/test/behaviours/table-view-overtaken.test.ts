@@ -81,6 +81,20 @@ function withholdPermits(proxy: FaultProxy): () => void {
   };
 }
 
+/** Fills the topic, and makes a load end in a deleted ledger, as if it had taken that long. */
+async function outlastOriginals(stage: Stage, isSlow: () => boolean): Promise<void> {
+  const { ledger: ledgerId, entry: entryId } = await stage.send("deleted");
+  await stage.send("other").then(stage.deleteOriginals);
+  await stage.send("new");
+  let isEnd = false;
+  stage.proxy.onFrame(({ command }) => {
+    if (command.type === "SUBSCRIBE") isEnd = command.body.subscription.endsWith("-temporary-check");
+    if (command.type !== "GET_LAST_MESSAGE_ID_RESPONSE" || !isEnd || !isSlow()) return pass;
+    const body = { ...command.body, consumerMarkDeletePosition: { ledgerId, entryId } };
+    return { kind: "replace", bytes: [encodeCommand("GET_LAST_MESSAGE_ID_RESPONSE", body)] };
+  });
+}
+
 const DELAYS = { disconnected: disconnect, behind: withholdPermits };
 
 /** Each deletes a key, adds the key "last", and compacts the topic. */
@@ -167,21 +181,27 @@ onEachBroker("a table view that a compaction overtakes", (behaviour, broker) => 
     expect([...view.keys()].toSorted()).toEqual(["followed", "loaded", "missed", "old"]);
   });
 
-  behaviour("stops reloading if the originals are gone after every load", async (context) => {
+  behaviour("drops a key after several loads whose originals were gone", async (context) => {
     const stage = await setUp(context);
-    const { ledger: ledgerId, entry: entryId } = await stage.send("old");
-    await stage.send("other").then(stage.deleteOriginals);
-    await stage.send("new");
-    // Makes each load end in the deleted ledger, as if it had taken that long.
-    let isEnd = false;
-    stage.proxy.onFrame(({ command }) => {
-      if (command.type === "SUBSCRIBE") isEnd = command.body.subscription.endsWith("-temporary-check");
-      if (command.type !== "GET_LAST_MESSAGE_ID_RESPONSE" || !isEnd) return pass;
-      const body = { ...command.body, consumerMarkDeletePosition: { ledgerId, entryId } };
-      return { kind: "replace", bytes: [encodeCommand("GET_LAST_MESSAGE_ID_RESPONSE", body)] };
-    });
+    await outlastOriginals(stage, () => stage.count("SEEK") < 3);
     const view = await stage.open();
-    expect([[...view.keys()].toSorted(), stage.count("SEEK")]).toEqual([["new", "old", "other"], 2]);
+    expect([[...view.keys()].toSorted(), stage.count("SEEK")]).toEqual([["deleted", "new", "other"], 3]);
+    const resume = withholdPermits(stage.proxy);
+    for (const key of ["first", "second", "third"]) await stage.send(key);
+    await stage.send("deleted", null);
+    await stage.send("last").then(stage.compact).then(resume);
+    await view.refresh();
+    expect([view.has("deleted"), view.has("last")]).toEqual([false, true]);
+  });
+
+  behaviour("names the remedy if the originals are gone after every load", async (context) => {
+    const stage = await setUp(context);
+    await outlastOriginals(stage, () => true);
+    await expect(stage.open()).rejects.toMatchObject({
+      code: "BROKER_PERSISTENCE",
+      message: expect.stringContaining("a retention that covers a load"),
+    });
+    expect(stage.count("SEEK")).toBe(10);
   });
 });
 
@@ -338,9 +358,9 @@ onEachBroker("a table view's second read", (behaviour) => {
     expect((await view).get("d")).toBe("2");
   });
 
-  for (const skips of [1, 3, 4]) {
+  for (const skips of [1, 10, 11]) {
     behaviour(
-      `${skips < 4 ? "reloads" : "gives up"} if the broker leaves a key out of ${skips} loads`,
+      `${skips <= 10 ? "reloads" : "gives up"} if the broker leaves a key out of ${skips} loads`,
       async (context) => {
         const stage = await setUp(context);
         await fill(stage).then(stage.compact);
@@ -353,8 +373,8 @@ onEachBroker("a table view's second read", (behaviour) => {
           return { kind: "drop" };
         });
         const view = stage.open();
-        if (skips < 4) expect([(await view).has("a"), stage.count("SEEK")]).toEqual([true, skips]);
-        else await expect(view).rejects.toThrow("left keys out of 4 loads");
+        if (skips <= 10) expect([(await view).has("a"), stage.count("SEEK")]).toEqual([true, skips]);
+        else await expect(view).rejects.toThrow("skipped messages during 10 reloads");
       },
     );
   }

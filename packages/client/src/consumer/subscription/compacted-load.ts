@@ -10,17 +10,12 @@ import type { PartitionContext } from "../partition-context.ts";
 import { GapProbes } from "./gap-probes.ts";
 import { TopicView } from "./topic-view.ts";
 
-/** A view would reload forever if the broker deleted the originals during every load. */
-const MAX_FAILED_SWITCHES = 2;
-
 /** Switches one partition from a compacted read to the original entries, and back for a reload. */
 export class CompactedLoad {
   readonly #partition: PartitionContext<unknown>;
   readonly #resubscribe: (after?: MessageId) => void;
   /** The last entry when the load began. Without it, the read stays compacted. */
   #end: MessageId | undefined;
-  /** Consecutive switches after which no entry arrived from the end's ledger. */
-  #failedSwitches = 0;
   #seeks = 0;
 
   /** @param resubscribe continues after the given entry, or else at the current position */
@@ -36,7 +31,7 @@ export class CompactedLoad {
 
   /** Call after SUBSCRIBE and before the first FLOW. Never rejects. */
   async onSubscribed(connection: Connection, request: Pick<AttachAttempt, "signal" | "timeoutMs">): Promise<void> {
-    if (this.isFollowing || this.#end !== undefined || this.#failedSwitches >= MAX_FAILED_SWITCHES) return;
+    if (this.isFollowing || this.#end !== undefined) return;
     // The last message id can be earlier. Originals after it would bring back deleted keys until their tombstones.
     const cursor = await new TopicView(this.#partition, connection, request).liveCursor().catch(() => undefined);
     if (cursor?.markDelete !== undefined && cursor.markDelete.ledger >= 0) this.#end = cursor.markDelete;
@@ -50,16 +45,11 @@ export class CompactedLoad {
   /** Call before decoding an entry. Returns a promise if the entry must wait, because it will be read again. */
   beforeEntry({ ledgerId: ledger, entryId: entry }: MessageIdData): Promise<void> | undefined {
     const end = this.#end;
-    if (end === undefined || this.#seeks > 0) return undefined;
-    if (this.isFollowing) {
-      if (ledger === end.ledger) this.#failedSwitches = 0;
-      return undefined;
-    }
+    if (end === undefined || this.#seeks > 0 || this.isFollowing) return undefined;
     if (compareEntries({ ledger, entry }, end) <= 0) return undefined;
     // Deferred until the receiver queue has parked the entry, which the resubscribe then drops.
     return Promise.resolve().then(() => {
       if (end !== this.#end || this.#seeks > 0 || this.#partition.session.state !== "ready") return;
-      this.#failedSwitches += 1;
       this.#switchTo(false, end);
     });
   }

@@ -12,8 +12,8 @@ const SLOT_WAIT_MS = 250;
 const NO_SLOT = /Topic reached max|maximum number of subscriptions|Active subscription type of 'Exclusive'/;
 
 /** Starts with the subscription's name, because a namespace may require its prefix. */
-export function sideSubscriptionName({ subscriptionName }: PartitionContext<unknown>, suffix: string): string {
-  return `${subscriptionName.current}-temporary-${suffix}`;
+export function sideSubscriptionName(subscription: string, suffix: string = crypto().randomUUID()): string {
+  return `${subscription}-temporary-${suffix}`;
 }
 
 /** Whether a non-durable subscription is one of a client's brief checks. */
@@ -34,7 +34,7 @@ export async function withSideSubscription<R>(
   const consumerId = context.nextConsumerId();
   const subscribe = {
     topic: options.topic,
-    subscription: sideSubscriptionName(partition, crypto().randomUUID()),
+    subscription: sideSubscriptionName(partition.subscriptionName.current),
     subType: SubType.Exclusive,
     durable: false,
     startMessageId: { ledgerId, entryId, batchIndex: 0 },

@@ -70,7 +70,7 @@ export class TopicView {
     const fields = {
       // The consumer's own type admits as many instances as its subscription does.
       ...this.#ownFields(),
-      subscription: sideSubscriptionName(partition, "check"),
+      subscription: sideSubscriptionName(partition.subscriptionName.current, "check"),
       readCompacted: partition.options.readCompacted,
       forceTopicCreation: false,
     };

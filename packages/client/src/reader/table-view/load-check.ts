@@ -4,13 +4,12 @@
 
 import type { UnreadableMessage } from "../../consumer/consumer.ts";
 import type { ClientContext } from "../../core/client-context.ts";
-import { BrokerPersistenceError, NotConnectedError, type PulsarError } from "../../errors.ts";
+import { NotConnectedError, type PulsarError } from "../../errors.ts";
 import { hasCode } from "../../util/has-code.ts";
 import type { Reader } from "../reader.ts";
 import { ReadProgress } from "./read-progress.ts";
 
 const MAX_READS = 5;
-const MAX_LOADS = 4;
 
 export interface SecondReadListeners {
   readonly onUnreadable: (entry: UnreadableMessage) => void;
@@ -48,8 +47,6 @@ export class LoadCheck {
   /** The keys that the current load has deleted. */
   #deleted: Set<string> | undefined = new Set();
   #unseen: Set<string> | undefined;
-  /** Consecutive loads that have missed a key. */
-  #failedLoads = 0;
   #isReload = false;
 
   constructor(parts: Parts) {
@@ -84,13 +81,7 @@ export class LoadCheck {
       await this.#parts.progress.untilCaughtUp(signal, isObsolete);
       if (isObsolete()) return true;
       if (isComplete) for (const key of unseen) table.delete(key);
-      const hasMissed = [...absent].some((key) => !table.has(key) && deleted?.has(key) === false);
-      this.#failedLoads = hasMissed ? this.#failedLoads + 1 : 0;
-      if (this.#failedLoads < MAX_LOADS) return !hasMissed;
-      const { topic } = this.#parts;
-      throw new BrokerPersistenceError(`the broker left keys out of ${this.#failedLoads} loads of the table view`, {
-        topic,
-      });
+      return ![...absent].some((key) => !table.has(key) && deleted?.has(key) === false);
     } finally {
       if (this.#unseen === unseen) this.#unseen = undefined;
       if (this.#deleted === deleted) this.#deleted = undefined;

@@ -11,6 +11,8 @@ import type { ReadProgress } from "./read-progress.ts";
 const RETRY_MS = 1000;
 /** An entry may stay unreadable, and each attempt reads the whole topic. */
 const MAX_RETRY_MS = 60_000;
+/** A view would reload forever if the broker deleted unread messages during every load. */
+const MAX_RELOADS = 10;
 
 interface Parts<T> {
   readonly reader: Reader<unknown>;
@@ -110,7 +112,9 @@ export class TableReload<T> {
     await sleep(delayMs, clock, progress.signal);
     let entries: Map<string, T>;
     const hasChanged = (): boolean => entries !== this.#entries;
+    let reloads = 0;
     do {
+      if (++reloads > MAX_RELOADS) throw neverComplete(reader.topic);
       // Waits for every partition to reconnect, so that one reload serves them all.
       await reader.getLastMessageIds();
       entries = new Map();
@@ -144,4 +148,12 @@ export class TableReload<T> {
       if (entry?.positionEpoch === entry?.source.positionEpoch) this.apply(key, value, message);
     }
   }
+}
+
+function neverComplete(topic: string): BrokerPersistenceError {
+  return new BrokerPersistenceError(
+    `the broker deleted or skipped messages during ${MAX_RELOADS} reloads of the table view in a row. Give the topic a ` +
+      "retention that covers a load, and check that it is not unloaded that often",
+    { topic },
+  );
 }
