@@ -42,8 +42,9 @@ onEachBroker("a table view's topic", (behaviour) => {
     const { connect, topic } = context;
     const proxy = await context.startProxy();
     const attached = new Deferred<void>();
-    proxy.onFrame(({ type }) => {
+    const stop = proxy.onFrame(({ type }) => {
       if (type !== "CLOSE_CONSUMER") return pass;
+      stop();
       attached.resolve();
       return { kind: "drop" };
     });
