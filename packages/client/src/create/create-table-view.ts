@@ -1,18 +1,14 @@
 import type { UnreadableMessage } from "../consumer/consumer.ts";
 import type { ConsumerContext } from "../consumer/consumer-context.ts";
 import { asUnreadable } from "../consumer/receiving/skipped-entries.ts";
-import { sideSubscriptionName } from "../consumer/subscription/side-subscription.ts";
+import { isRefusedByPolicy, sideSubscriptionName } from "../consumer/subscription/side-subscription.ts";
 import type { Reader } from "../reader/reader.ts";
 import type { ResolvedReaderOptions } from "../reader/reader-options.ts";
 import type { OpenSecondReader } from "../reader/table-view/load-check.ts";
 import { ReaderTableView } from "../reader/table-view/reader-table-view.ts";
 import { requireCompaction } from "../reader/table-view/require-compaction.ts";
 import type { ResolvedTableViewOptions } from "../reader/table-view/table-view-options.ts";
-import { hasCode } from "../util/has-code.ts";
 import { createReader } from "./create-reader.ts";
-
-/** A policy may allow only the view's own subscription. */
-const REFUSALS = ["CONSUMER_BUSY", "NOT_ALLOWED", "AUTHORIZATION"] as const;
 
 /** Creates a table view and reads the topic to its end. Cleans up on failure. */
 export async function createTableView<T>(
@@ -70,7 +66,7 @@ function secondReader<T>(first: ResolvedReaderOptions<T>, context: ConsumerConte
         created.on("stateChange", ({ state }) => state === "reconnecting" && onInterrupted());
       });
     } catch (error) {
-      if (REFUSALS.some((code) => hasCode(error, code))) return undefined;
+      if (isRefusedByPolicy(error)) return undefined;
       throw error;
     }
   };

@@ -1,7 +1,7 @@
 // @module-tag long-on-pulsar
 // @module-tag each-pulsar
-import { Schema, type TableViewOptions } from "@pulsewire/client";
-import { encodeCommand } from "@pulsewire/protocol";
+import { type PulsarClient, Schema, type TableView, type TableViewOptions } from "@pulsewire/client";
+import { encodeCommand, ServerError } from "@pulsewire/protocol";
 import { Deferred } from "@pulsewire/protocol/internal";
 import { expect } from "vitest";
 import type { BrokerUnderTest } from "../../src/broker/broker-adapter.ts";
@@ -14,32 +14,18 @@ import { onEachBroker } from "../../src/suite/on-each-broker.ts";
 
 const schema = Schema.string;
 
-async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0) {
-  const { admin, broker, topic, connect } = context;
-  if (partitions > 0) await admin.topics.createPartitionedTopic(topic, partitions);
-  else await admin.topics.createNonPartitionedTopic(topic);
-  const names = partitions > 0 ? Array.from({ length: partitions }, (_, at) => `${topic}-partition-${at}`) : [topic];
-  for (const name of names) await admin.topics.createSubscription(name, "__compaction", "earliest");
-  const partition = names.at(-1) ?? topic;
-  const direct = connect();
-  const producer = await direct.createProducer({ topic: partition, schema, batchingType: "MixedKeys" });
-  const proxy = await context.startProxy();
-  const client = connect({ serviceUrl: proxy.serviceUrl, backoff: { initialMs: 5, maxMs: 20 } });
-  const sent: string[] = [];
-  proxy.onFrame(({ type }) => {
-    if (type === "SUBSCRIBE" || type === "SEEK") sent.push(type);
-    return pass;
-  });
+async function setUpPartition(
+  { admin, broker }: BehaviourContext<BrokerUnderTest>,
+  client: PulsarClient,
+  partition: string,
+) {
+  await admin.topics.createSubscription(partition, "__compaction", "earliest");
+  const producer = await client.createProducer({ topic: partition, schema, batchingType: "MixedKeys" });
   const unload = () => admin.topics.unload(partition);
   return {
-    direct,
     producer,
-    proxy,
     unload,
-    count: (type: string) => sent.filter((each) => each === type).length,
     send: (key: string, value: string | null = "1") => producer.send({ key, value }),
-    open: (options?: Partial<TableViewOptions<string>>, signal?: AbortSignal) =>
-      client.createTableView({ topic, schema, receiverQueueSize: 1, ...options }, { signal }),
     compact: () => compact(admin, partition),
     deleteOriginals: async () => {
       // The embedded broker deletes ledgers when a cursor moves. Pulsar 5 can skip a compaction while a topic loads.
@@ -50,6 +36,34 @@ async function setUp(context: BehaviourContext<BrokerUnderTest>, partitions = 0)
         expect((await admin.topics.getInternalStats(partition)).ledgers).toHaveLength(1);
       });
     },
+  };
+}
+
+/** The stage writes to its last partition. */
+async function setUp(context: BehaviourContext<BrokerUnderTest>, count = 0) {
+  const { admin, topic, connect } = context;
+  if (count > 0) await admin.topics.createPartitionedTopic(topic, count);
+  else await admin.topics.createNonPartitionedTopic(topic);
+  const direct = connect();
+  const written = await setUpPartition(context, direct, count > 0 ? `${topic}-partition-${count - 1}` : topic);
+  const partitions = [written];
+  for (let at = 0; at < count - 1; at++)
+    partitions.push(await setUpPartition(context, direct, `${topic}-partition-${at}`));
+  const proxy = await context.startProxy();
+  const client = connect({ serviceUrl: proxy.serviceUrl, backoff: { initialMs: 5, maxMs: 20 } });
+  const sent: string[] = [];
+  proxy.onFrame(({ type }) => {
+    if (type === "SUBSCRIBE" || type === "SEEK") sent.push(type);
+    return pass;
+  });
+  return {
+    ...written,
+    partitions,
+    direct,
+    proxy,
+    count: (type: string) => sent.filter((each) => each === type).length,
+    open: (options?: Partial<TableViewOptions<string>>, signal?: AbortSignal) =>
+      client.createTableView({ topic, schema, receiverQueueSize: 1, ...options }, { signal }),
   };
 }
 
@@ -93,6 +107,15 @@ async function outlastOriginals(stage: Stage, isSlow: () => boolean): Promise<vo
     const body = { ...command.body, consumerMarkDeletePosition: { ledgerId, entryId } };
     return { kind: "replace", bytes: [encodeCommand("GET_LAST_MESSAGE_ID_RESPONSE", body)] };
   });
+}
+
+async function expectDeletionWhileBehind(stage: Stage, view: TableView<string>): Promise<void> {
+  const resume = withholdPermits(stage.proxy);
+  for (const key of ["first", "second", "third"]) await stage.send(key);
+  await stage.send("deleted", null);
+  await stage.send("last").then(stage.compact).then(resume);
+  await view.refresh();
+  expect([view.has("deleted"), view.has("last")]).toEqual([false, true]);
 }
 
 const DELAYS = { disconnected: disconnect, behind: withholdPermits };
@@ -186,10 +209,67 @@ onEachBroker("a table view that a compaction overtakes", (behaviour, broker) => 
     await outlastOriginals(stage, () => stage.count("SEEK") < 3);
     const view = await stage.open();
     expect([[...view.keys()].toSorted(), stage.count("SEEK")]).toEqual([["deleted", "new", "other"], 3]);
-    const resume = withholdPermits(stage.proxy);
-    for (const key of ["first", "second", "third"]) await stage.send(key);
-    await stage.send("deleted", null);
-    await stage.send("last").then(stage.compact).then(resume);
+    await expectDeletionWhileBehind(stage, view);
+  });
+
+  for (const error of ["ServiceNotReady", "ConsumerNotFound", "ConsumerBusy"] as const) {
+    behaviour(`drops a key after ${error} has hidden where the load ends`, async (context) => {
+      const stage = await setUp(context);
+      await stage.send("deleted");
+      const stop = stage.proxy.onFrame(({ command, connection }) => {
+        if (command.type !== "SUBSCRIBE" || !command.body.subscription.endsWith("-temporary-check")) return pass;
+        stop();
+        const body = { requestId: command.body.requestId, error: ServerError[error], message: error };
+        connection.inject("toClient", encodeCommand("ERROR", body));
+        return { kind: "drop" };
+      });
+      await expectDeletionWhileBehind(stage, await stage.open());
+    });
+  }
+
+  behaviour(
+    "opens although each of many idle partitions causes a reload",
+    async (context) => {
+      const stage = await setUp(context, 12);
+      for (const partition of stage.partitions) await partition.send("old").then(partition.deleteOriginals);
+      const idle = [...stage.partitions];
+      const secondReads = new Set<string>();
+      const isOwn = framesOf(stage.proxy, "own");
+      let loads = 0;
+      const sends: Promise<unknown>[] = [];
+      stage.proxy.onFrame(({ command, connection, bytes }) => {
+        if (command.type !== "SUBSCRIBE" || !command.body.consumerName || isOwn(command.body.consumerId)) return pass;
+        if (secondReads.has(command.body.subscription)) return pass;
+        secondReads.add(command.body.subscription);
+        const woken = idle.pop();
+        if (woken === undefined) return pass;
+        // The second read waits for the write, so the load cannot end before it.
+        const copy = Buffer.from(bytes);
+        sends.push(woken.send(`new-${++loads}`).then(() => connection.inject("toBroker", copy)));
+        return { kind: "drop" };
+      });
+      const view = await stage.open();
+      await Promise.all(sends);
+      expect(view.size).toBe(13);
+      expect(stage.count("SEEK") / 12).toBeGreaterThan(10);
+    },
+    120_000,
+    ["long"],
+  );
+
+  behaviour("keeps its contents while every reload fails, and then recovers", async (context) => {
+    const stage = await setUp(context);
+    let isSlow = false;
+    await outlastOriginals(stage, () => isSlow);
+    const view = await stage.open();
+    await stage.send("followed").then(() => view.refresh());
+    isSlow = true;
+    const resume = disconnect(stage.proxy);
+    await stage.send("deleted", null).then(stage.deleteOriginals);
+    await stage.send("last").then(resume);
+    await expect(view.refresh()).rejects.toMatchObject({ code: "BROKER_PERSISTENCE" });
+    expect([view.has("deleted"), view.has("last")]).toEqual([true, false]);
+    isSlow = false;
     await view.refresh();
     expect([view.has("deleted"), view.has("last")]).toEqual([false, true]);
   });

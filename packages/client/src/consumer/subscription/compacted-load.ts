@@ -4,10 +4,12 @@
 
 import { MessageId, type MessageIdData } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
+import { NotConnectedError } from "../../errors.ts";
 import type { AttachAttempt } from "../../session/session-types.ts";
 import { compareEntries } from "../entry-map.ts";
 import type { PartitionContext } from "../partition-context.ts";
 import { GapProbes } from "./gap-probes.ts";
+import { isRefusedByPolicy } from "./side-subscription.ts";
 import { TopicView } from "./topic-view.ts";
 
 /** Switches one partition from a compacted read to the original entries, and back for a reload. */
@@ -29,11 +31,18 @@ export class CompactedLoad {
     return !this.#partition.options.readCompacted;
   }
 
-  /** Call after SUBSCRIBE and before the first FLOW. Never rejects. */
+  /** Call after SUBSCRIBE and before the first FLOW. @throws NotConnectedError if the partition must subscribe again */
   async onSubscribed(connection: Connection, request: Pick<AttachAttempt, "signal" | "timeoutMs">): Promise<void> {
     if (this.isFollowing || this.#end !== undefined) return;
     // The last message id can be earlier. Originals after it would bring back deleted keys until their tombstones.
-    const cursor = await new TopicView(this.#partition, connection, request).liveCursor().catch(() => undefined);
+    const cursor = await new TopicView(this.#partition, connection, request).liveCursor().catch((cause: unknown) => {
+      if (isRefusedByPolicy(cause)) return undefined;
+      // An unload can cause errors that would otherwise end the view.
+      throw new NotConnectedError("failed to find the end of the table view's load", {
+        ...this.#partition.errorContext,
+        cause,
+      });
+    });
     if (cursor?.markDelete !== undefined && cursor.markDelete.ledger >= 0) this.#end = cursor.markDelete;
   }
 

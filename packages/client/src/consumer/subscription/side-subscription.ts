@@ -2,6 +2,7 @@ import { type CommandSubscribe, encodeCommand, type MessageIdData, SubType } fro
 import { Deferred, untilAborted } from "@pulsewire/protocol/internal";
 import type { Connection, RequestOptions } from "../../connection/connection.ts";
 import { PulsarError } from "../../errors.ts";
+import { hasCode } from "../../util/has-code.ts";
 import { crypto } from "../../util/on-demand.cjs";
 import { sleep } from "../../util/sleep.ts";
 import type { PartitionContext } from "../partition-context.ts";
@@ -79,6 +80,11 @@ export function readFirstEntry(
 /** Whether the broker has refused a subscription because the topic has no room for it. */
 export function isSlotTaken(error: unknown): boolean {
   return PulsarError.isPulsarError(error) && NO_SLOT.test(error.message);
+}
+
+/** Whether a policy allows only the consumer's own subscription, so that another attempt would fail too. */
+export function isRefusedByPolicy(error: unknown): boolean {
+  return isSlotTaken(error) || hasCode(error, "NOT_ALLOWED") || hasCode(error, "AUTHORIZATION");
 }
 
 /** Subscribes once more after a refusal that any client's side subscription may have caused. */

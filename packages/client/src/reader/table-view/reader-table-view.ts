@@ -67,9 +67,9 @@ export class ReaderTableView<T> implements TableView<T> {
       onLoaded: (entries) => this.#replace(entries),
       onFailed: (error) => operatorLogOf(logger).failure("failed reload", "PULSEWIRE_CONSUMER_FAILED", what, error),
     });
-    reader.on("gap", () => this.#reload.start());
+    reader.on("gap", ({ topic }) => this.#reload.start(topic));
     reader.on("historyChange", (change) => {
-      this.#reload.start();
+      this.#reload.start(change.topic);
       this.#emitter.emit("historyChange", change);
     });
     if (unreadableMessageListener !== undefined) this.#emitter.on("unreadableMessage", unreadableMessageListener);

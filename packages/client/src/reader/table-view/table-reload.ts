@@ -11,7 +11,7 @@ import type { ReadProgress } from "./read-progress.ts";
 const RETRY_MS = 1000;
 /** An entry may stay unreadable, and each attempt reads the whole topic. */
 const MAX_RETRY_MS = 60_000;
-/** A view would reload forever if the broker deleted unread messages during every load. */
+/** A view would reload forever if the broker deleted unread messages during every load. Counted for each partition. */
 const MAX_RELOADS = 10;
 
 interface Parts<T> {
@@ -36,6 +36,8 @@ export class TableReload<T> {
   #missed: PulsarError | undefined;
   #attempt: Promise<void> | undefined;
   #changes = 0;
+  /** The current attempt's reloads, by the topic or partition that caused them. Each idle partition may need one. */
+  readonly #reloads: Map<string, number> = new Map();
   /** Set while a failure goes to the call that creates the view. */
   #isOpening = false;
 
@@ -53,7 +55,8 @@ export class TableReload<T> {
   }
 
   /** Call whenever a partition finds another history, or has a gap. */
-  start(): void {
+  start(topic: string): void {
+    this.#reloads.set(topic, (this.#reloads.get(topic) ?? 0) + 1);
     this.#changes += 1;
     this.#entries = new Map();
     if (this.#attempt === undefined) this.#run(0);
@@ -90,7 +93,7 @@ export class TableReload<T> {
     this.#isOpening = true;
     await this.untilCaughtUp(signal);
     if (!hasChanged()) {
-      if ((await this.#parts.check?.run(entries, signal, hasChanged)) === false) this.start();
+      if ((await this.#parts.check?.run(entries, signal, hasChanged)) === false) this.start(this.#parts.reader.topic);
       if (hasChanged()) await this.untilCaughtUp(signal);
     }
     this.#isOpening = false;
@@ -99,6 +102,7 @@ export class TableReload<T> {
   #run(delayMs: number): void {
     this.#attempt = this.#load(delayMs);
     this.#attempt.catch((error: unknown) => {
+      this.#reloads.clear();
       const { state } = this.#parts.reader;
       if (state !== "ready" && state !== "reconnecting") return;
       if (!this.#isOpening) this.#parts.onFailed(error);
@@ -112,9 +116,8 @@ export class TableReload<T> {
     await sleep(delayMs, clock, progress.signal);
     let entries: Map<string, T>;
     const hasChanged = (): boolean => entries !== this.#entries;
-    let reloads = 0;
     do {
-      if (++reloads > MAX_RELOADS) throw neverComplete(reader.topic);
+      for (const [topic, reloads] of this.#reloads) if (reloads > MAX_RELOADS) throw neverComplete(topic);
       // Waits for every partition to reconnect, so that one reload serves them all.
       await reader.getLastMessageIds();
       entries = new Map();
@@ -125,12 +128,13 @@ export class TableReload<T> {
       progress.reset();
       await progress.untilCaughtUp(undefined, hasChanged);
       const isObsolete = (): boolean => hasChanged() || this.#missed !== undefined;
-      if ((await check?.run(entries, progress.signal, isObsolete)) === false) this.start();
+      if ((await check?.run(entries, progress.signal, isObsolete)) === false) this.start(reader.topic);
     } while (hasChanged());
     if (this.#missed !== undefined) throw this.#missed;
     this.missing = undefined;
     this.#entries = undefined;
     this.#attempt = undefined;
+    this.#reloads.clear();
     onLoaded(entries);
   }
 

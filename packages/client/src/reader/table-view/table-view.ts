@@ -75,7 +75,8 @@ export interface TableView<T> extends ReadonlyMap<string, T>, AsyncDisposable {
 
   /**
    * Resolves once the table reflects every message published before the call. Rejects with TimeoutError if reading
-   * stalls for the operation timeout, the signal's reason, AlreadyClosedError or the error that failed the reader.
+   * stalls for the operation timeout, the signal's reason, AlreadyClosedError, or the error that failed the reader or a
+   * reload.
    */
   refresh(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;
 
