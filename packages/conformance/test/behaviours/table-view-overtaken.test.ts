@@ -109,6 +109,16 @@ async function outlastOriginals(stage: Stage, isSlow: () => boolean): Promise<vo
   });
 }
 
+function failEndCheck(proxy: FaultProxy, error: keyof typeof ServerError, isFailing: () => boolean): void {
+  proxy.onFrame(({ command, connection }) => {
+    const isCheck = command.type === "SUBSCRIBE" && command.body.subscription.endsWith("-temporary-check");
+    if (!isCheck || !isFailing()) return pass;
+    const body = { requestId: command.body.requestId, error: ServerError[error], message: error };
+    connection.inject("toClient", encodeCommand("ERROR", body));
+    return { kind: "drop" };
+  });
+}
+
 async function expectDeletionWhileBehind(stage: Stage, view: TableView<string>): Promise<void> {
   const resume = withholdPermits(stage.proxy);
   for (const key of ["first", "second", "third"]) await stage.send(key);
@@ -216,16 +226,35 @@ onEachBroker("a table view that a compaction overtakes", (behaviour, broker) => 
     behaviour(`drops a key after ${error} has hidden where the load ends`, async (context) => {
       const stage = await setUp(context);
       await stage.send("deleted");
-      const stop = stage.proxy.onFrame(({ command, connection }) => {
-        if (command.type !== "SUBSCRIBE" || !command.body.subscription.endsWith("-temporary-check")) return pass;
-        stop();
-        const body = { requestId: command.body.requestId, error: ServerError[error], message: error };
-        connection.inject("toClient", encodeCommand("ERROR", body));
-        return { kind: "drop" };
-      });
-      await expectDeletionWhileBehind(stage, await stage.open());
+      let checks = 0;
+      failEndCheck(stage.proxy, error, () => ++checks === 1);
+      const view = await stage.open();
+      expect(checks).toBeGreaterThan(1);
+      await expectDeletionWhileBehind(stage, view);
     });
   }
+
+  behaviour("drops a key after an error has hidden where a reload ends", async (context) => {
+    const stage = await setUp(context);
+    await outlastOriginals(stage, () => stage.count("SEEK") === 0);
+    let checks = 0;
+    failEndCheck(stage.proxy, "ConsumerNotFound", () => stage.count("SEEK") > 0 && ++checks === 1);
+    const view = await stage.open();
+    expect(checks).toBeGreaterThan(1);
+    await expectDeletionWhileBehind(stage, view);
+  });
+
+  behaviour(
+    "gives the broker's reason if it never tells where the load ends",
+    async (context) => {
+      const { proxy } = await setUp(context);
+      failEndCheck(proxy, "MetadataError", () => true);
+      const client = context.connect({ serviceUrl: proxy.serviceUrl, operationTimeoutMs: 5000 });
+      await expect(client.createTableView({ topic: context.topic })).rejects.toThrow("MetadataError");
+    },
+    undefined,
+    ["long"],
+  );
 
   behaviour(
     "opens although each of many idle partitions causes a reload",

@@ -5,6 +5,7 @@
 import { MessageId, type MessageIdData } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
 import { NotConnectedError } from "../../errors.ts";
+import { failureReasonOf } from "../../faults/failure-reason.ts";
 import type { AttachAttempt } from "../../session/session-types.ts";
 import { compareEntries } from "../entry-map.ts";
 import type { PartitionContext } from "../partition-context.ts";
@@ -38,10 +39,8 @@ export class CompactedLoad {
     const cursor = await new TopicView(this.#partition, connection, request).liveCursor().catch((cause: unknown) => {
       if (isRefusedByPolicy(cause)) return undefined;
       // An unload can cause errors that would otherwise end the view.
-      throw new NotConnectedError("failed to find the end of the table view's load", {
-        ...this.#partition.errorContext,
-        cause,
-      });
+      const message = `failed to find the end of the table view's load: ${failureReasonOf(cause)}`;
+      throw new NotConnectedError(message, { ...this.#partition.errorContext, cause });
     });
     if (cursor?.markDelete !== undefined && cursor.markDelete.ledger >= 0) this.#end = cursor.markDelete;
   }

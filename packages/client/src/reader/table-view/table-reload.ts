@@ -11,7 +11,7 @@ import type { ReadProgress } from "./read-progress.ts";
 const RETRY_MS = 1000;
 /** An entry may stay unreadable, and each attempt reads the whole topic. */
 const MAX_RETRY_MS = 60_000;
-/** A view would reload forever if the broker deleted unread messages during every load. Counted for each partition. */
+/** A view would reload forever if the broker deleted unread messages during every load. */
 const MAX_RELOADS = 10;
 
 interface Parts<T> {
@@ -36,8 +36,8 @@ export class TableReload<T> {
   #missed: PulsarError | undefined;
   #attempt: Promise<void> | undefined;
   #changes = 0;
-  /** The current attempt's reloads, by the topic or partition that caused them. Each idle partition may need one. */
-  readonly #reloads: Map<string, number> = new Map();
+  /** The topics or partitions that need the next reload. */
+  readonly #causes: Set<string> = new Set();
   /** Set while a failure goes to the call that creates the view. */
   #isOpening = false;
 
@@ -56,7 +56,7 @@ export class TableReload<T> {
 
   /** Call whenever a partition finds another history, or has a gap. */
   start(topic: string): void {
-    this.#reloads.set(topic, (this.#reloads.get(topic) ?? 0) + 1);
+    this.#causes.add(topic);
     this.#changes += 1;
     this.#entries = new Map();
     if (this.#attempt === undefined) this.#run(0);
@@ -102,7 +102,6 @@ export class TableReload<T> {
   #run(delayMs: number): void {
     this.#attempt = this.#load(delayMs);
     this.#attempt.catch((error: unknown) => {
-      this.#reloads.clear();
       const { state } = this.#parts.reader;
       if (state !== "ready" && state !== "reconnecting") return;
       if (!this.#isOpening) this.#parts.onFailed(error);
@@ -116,10 +115,11 @@ export class TableReload<T> {
     await sleep(delayMs, clock, progress.signal);
     let entries: Map<string, T>;
     const hasChanged = (): boolean => entries !== this.#entries;
+    const reloads = new Map<string, number>();
     do {
-      for (const [topic, reloads] of this.#reloads) if (reloads > MAX_RELOADS) throw neverComplete(topic);
       // Waits for every partition to reconnect, so that one reload serves them all.
       await reader.getLastMessageIds();
+      this.#countReload(reloads);
       entries = new Map();
       this.#entries = entries;
       this.#missed = undefined;
@@ -134,8 +134,17 @@ export class TableReload<T> {
     this.missing = undefined;
     this.#entries = undefined;
     this.#attempt = undefined;
-    this.#reloads.clear();
     onLoaded(entries);
+  }
+
+  /** Counts by cause, because each idle partition may need one reload when it gets a message. */
+  #countReload(reloads: Map<string, number>): void {
+    for (const topic of this.#causes) {
+      const count = reloads.get(topic) ?? 0;
+      if (count === MAX_RELOADS) throw neverComplete(topic);
+      reloads.set(topic, count + 1);
+    }
+    this.#causes.clear();
   }
 
   /** Drops the messages from before the seek, because a compaction may have removed their tombstones. */
