@@ -248,9 +248,9 @@ onEachBroker("a table view that a compaction overtakes", (behaviour, broker) => 
     "gives the broker's reason if it never tells where the load ends",
     async (context) => {
       const { proxy } = await setUp(context);
-      failEndCheck(proxy, "MetadataError", () => true);
+      failEndCheck(proxy, "ConsumerNotFound", () => true);
       const client = context.connect({ serviceUrl: proxy.serviceUrl, operationTimeoutMs: 5000 });
-      await expect(client.createTableView({ topic: context.topic })).rejects.toThrow("MetadataError");
+      await expect(client.createTableView({ topic: context.topic })).rejects.toThrow("ConsumerNotFound");
     },
     undefined,
     ["long"],

@@ -4,7 +4,7 @@
 
 import { MessageId, type MessageIdData } from "@pulsewire/protocol";
 import type { Connection } from "../../connection/connection.ts";
-import { NotConnectedError } from "../../errors.ts";
+import { NotConnectedError, PulsarError } from "../../errors.ts";
 import { failureReasonOf } from "../../faults/failure-reason.ts";
 import type { AttachAttempt } from "../../session/session-types.ts";
 import { compareEntries } from "../entry-map.ts";
@@ -32,12 +32,13 @@ export class CompactedLoad {
     return !this.#partition.options.readCompacted;
   }
 
-  /** Call after SUBSCRIBE and before the first FLOW. @throws NotConnectedError if the partition must subscribe again */
+  /** Call after SUBSCRIBE and before the first FLOW. @throws PulsarError if the partition must subscribe again */
   async onSubscribed(connection: Connection, request: Pick<AttachAttempt, "signal" | "timeoutMs">): Promise<void> {
     if (this.isFollowing || this.#end !== undefined) return;
     // The last message id can be earlier. Originals after it would bring back deleted keys until their tombstones.
     const cursor = await new TopicView(this.#partition, connection, request).liveCursor().catch((cause: unknown) => {
       if (isRefusedByPolicy(cause)) return undefined;
+      if (PulsarError.isPulsarError(cause) && cause.retryable) throw cause;
       // An unload can cause errors that would otherwise end the view.
       const message = `failed to find the end of the table view's load: ${failureReasonOf(cause)}`;
       throw new NotConnectedError(message, { ...this.#partition.errorContext, cause });
