@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, symlinkSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { REPOSITORY } from "../planted-faults/fault.ts";
 
@@ -29,6 +29,12 @@ export function buildRelease(commit: string, packages: readonly string[]): strin
       stdio: "inherit",
     });
   }
-  renameSync(folder, root);
+  try {
+    renameSync(folder, root);
+  } catch (error) {
+    // Another test file may have finished the same build first.
+    if (!existsSync(root)) throw error;
+    rmSync(folder, { recursive: true });
+  }
   return root;
 }
